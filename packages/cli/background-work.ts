@@ -34,11 +34,11 @@ export async function waitAtMost(timeoutMs: number, work: Promise<unknown>): Pro
  * only `AbortSignal.any` references, so the timeout never fires. Here the timer references the signal, which prevents
  * that. The timer doesn't keep the process alive.
  */
-export function abortAfter(ms: number): AbortSignal {
+export function abortAfter(timeoutMs: number): AbortSignal {
   const controller = new AbortController();
   setTimeout(
     () => controller.abort(new DOMException("The operation timed out.", "TimeoutError")),
-    ms,
+    timeoutMs,
   ).unref();
   return controller.signal;
 }

@@ -92,12 +92,12 @@ export async function openDatabase(env: Environment): Promise<DoctorDatabase> {
 
 async function openBackend(
   env: Environment,
-  keep: Connection["keep"],
+  trackBackgroundPromise: Connection["keep"],
   signal?: AbortSignal,
 ): Promise<ClosableBackend> {
   const createStoreBackend = (store: Store, closeStore: () => void): ClosableBackend => {
     const namespace = readNamespace(env);
-    const locks = createLocks({ store, namespace, waitUntil: keep });
+    const locks = createLocks({ store, namespace, waitUntil: trackBackgroundPromise });
     const jobs = storeCommands(store, namespace);
     return {
       locks,
@@ -114,7 +114,8 @@ async function openBackend(
     throw usageError(
       "HOLDFAST_NAMESPACE and --namespace can't be used with a lock service, which sets its own namespace.",
     );
-  if (serviceCredentials) return createServiceBackend(serviceCredentials.url, serviceCredentials.token, keep);
+  if (serviceCredentials)
+    return createServiceBackend(serviceCredentials.url, serviceCredentials.token, trackBackgroundPromise);
   const { rest, redis } = resolveDatabase(env);
   if (rest) return createStoreBackend(restStore({ url: rest[0], token: rest[1] }), () => {});
   if (!redis) throw new Failure(EXIT.config, NO_CONNECTION_MESSAGE);
@@ -157,8 +158,12 @@ function withConfigErrors<T>(readConfig: () => T): T {
   }
 }
 
-function createServiceBackend(url: string, token: string, keep: Connection["keep"]): ClosableBackend {
-  const client = createClient({ url, token, waitUntil: keep });
+function createServiceBackend(
+  url: string,
+  token: string,
+  trackBackgroundPromise: Connection["keep"],
+): ClosableBackend {
+  const client = createClient({ url, token, waitUntil: trackBackgroundPromise });
   return {
     locks: client,
     jobs: cronCommands(client),
@@ -166,7 +171,7 @@ function createServiceBackend(url: string, token: string, keep: Connection["keep
     end: () => client.close().catch(() => {}),
     // Only the lock service's history stores reasons.
     breakLock: (name, reason, fences) =>
-      forceRelease(createClient({ url, token, fetch: withReason(reason) }), name, fences),
+      forceRelease(createClient({ url, token, fetch: fetchWithBreakReason(reason) }), name, fences),
   };
 }
 
@@ -176,7 +181,7 @@ async function forceRelease(locks: Locks, name: string, fences?: readonly number
   return releaseResults.includes(true);
 }
 
-function withReason(reason: string): typeof globalThis.fetch {
+function fetchWithBreakReason(reason: string): typeof globalThis.fetch {
   return (input, init) =>
     fetch(
       input,

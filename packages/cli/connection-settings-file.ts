@@ -3,15 +3,15 @@ import { parse } from "dotenv";
 import { isDedicatedDatabaseVariable, isHoldfastVariable } from "./env-variable-names.ts";
 import { EXIT, Failure } from "./failures-and-exit-codes.ts";
 
-const VARIABLE_NAME_SOURCE = String.raw`[\p{L}\p{M}\p{N}_.-]+`;
-const ANY_NAME_PATTERN = new RegExp(VARIABLE_NAME_SOURCE, "gu");
+const NAME_REGEX_SOURCE = String.raw`[\p{L}\p{M}\p{N}_.-]+`;
+const ANY_NAME_PATTERN = new RegExp(NAME_REGEX_SOURCE, "gu");
 /**
  * Matches the names of later assignments on the same line, such as `B` in `A=1 B=2`. A shell allows this, but dotenv
  * reads `B=2` as part of the value of `A`.
  */
-const LATER_ASSIGNMENT_PATTERN = new RegExp(String.raw`(?<=[\s;])${VARIABLE_NAME_SOURCE}(?==)`, "gu");
+const LATER_ASSIGNMENT_PATTERN = new RegExp(String.raw`(?<=[\s;])${NAME_REGEX_SOURCE}(?==)`, "gu");
 const ASSIGNED_NAME_PATTERN = new RegExp(
-  String.raw`^([ \t]*(?:export[ \t]+)?)(${VARIABLE_NAME_SOURCE})(?=[ \t]*[=:])`,
+  String.raw`^([ \t]*(?:export[ \t]+)?)(${NAME_REGEX_SOURCE})(?=[ \t]*[=:])`,
   "gmu",
 );
 
@@ -35,7 +35,7 @@ export function readConnectionFile(file: string): Record<string, string> {
   }
   const variables = parseVariables(text);
   for (const [i, line] of text.split("\n").entries()) {
-    const name = findSetting(line);
+    const name = findSettingName(line);
     if (name !== undefined && !wasParsed(line, name, variables))
       throw new Failure(
         EXIT.config,
@@ -62,7 +62,7 @@ function parseVariables(text: string): Record<string, string> {
 }
 
 /** The name of the setting that a line appears to assign, if it's one of ours. */
-function findSetting(line: string): string | undefined {
+function findSettingName(line: string): string | undefined {
   const [, beforeEquals = "", value = ""] = /^([^#=]*)([^#]*)/.exec(line) ?? [];
   const candidateNames = [
     ...(value.match(LATER_ASSIGNMENT_PATTERN) ?? []),

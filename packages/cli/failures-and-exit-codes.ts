@@ -88,13 +88,13 @@ const SDK_TO_CLI_NAMES: Readonly<Record<string, string>> = {
 };
 
 const SDK_NAME_PATTERN = new RegExp(`\\b(?:${Object.keys(SDK_TO_CLI_NAMES).join("|")})\\b`, "g");
-const MS_RANGE_PATTERN = / a whole number of milliseconds from (\d+) to (\d+)(.*), not \d+/;
+const DURATION_RANGE_PATTERN = / a whole number of milliseconds from (\d+) to (\d+)(.*), not \d+/;
 
 function toCliMessage(message: string): string {
   return message
     .replace(SDK_NAME_PATTERN, (name) => SDK_TO_CLI_NAMES[name] ?? name)
     .replace(
-      MS_RANGE_PATTERN,
+      DURATION_RANGE_PATTERN,
       (_, min, max, hint) => ` from ${formatDuration(Number(min))} to ${formatDuration(Number(max))}${hint}`,
     );
 }

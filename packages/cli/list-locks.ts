@@ -39,7 +39,7 @@ export async function scanLocks(locks: Locks, prefix: string): Promise<LockList>
  * Lists locks for `--watch`. A lock service returns the same list as its dashboard, so the cost doesn't grow with the
  * database.
  */
-export async function watchLocks(locks: Locks, prefix: string): Promise<LockList> {
+export async function listLocksForWatch(locks: Locks, prefix: string): Promise<LockList> {
   const transport = clientInternals.get(locks as Client)?.transport;
   if (!transport) return scanLocks(locks, prefix);
   const allLocks: Inspection[] = [];
@@ -71,11 +71,11 @@ function readSortedPage(response: ServiceResponse): (LockList & { readonly curso
 }
 
 /** Scans newer than this don't need a staleness note. */
-const FRESH_SCAN_MS = 30_000;
+const STALE_SCAN_AGE_MS = 30_000;
 
 function describeMissingLocks({ complete, asOf, scannedAt = asOf }: LockPageBody): string | undefined {
   const advice = "Run without --watch to list all locks.";
   if (complete === false) return `This list is incomplete. ${advice}`;
-  if (asOf - scannedAt < FRESH_SCAN_MS) return undefined;
+  if (asOf - scannedAt < STALE_SCAN_AGE_MS) return undefined;
   return `Locks acquired directly with the SDK in the last ${formatDuration(asOf - scannedAt)} may be missing. ${advice}`;
 }

@@ -20,7 +20,7 @@ const LOOPBACK_HOSTS = ["localhost", "127.0.0.1", "[::1]"];
  *
  * @throws Failure if the service URL or API key isn't set.
  */
-export function serviceApi({ url, connection, tenant }: ServiceOptions): CallService {
+export function createServiceCaller({ url, connection, tenant }: ServiceOptions): CallService {
   const env = loadEnvironment(connection);
   const baseUrl = parseServiceUrl(url ?? env.HOLDFAST_URL);
   if (!env.HOLDFAST_API_KEY) throw new Failure(EXIT.config, "Set HOLDFAST_API_KEY to the operator key.");

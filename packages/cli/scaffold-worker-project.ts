@@ -16,11 +16,11 @@ interface Manifest {
  *
  * @throws Failure, before anything is written, if the user's files or scripts conflict.
  */
-export function planWorkerProject(folder: string): Map<string, string> {
+export function buildWorkerFiles(folder: string): Map<string, string> {
   const readProjectFile = (path: string) =>
     existsSync(join(folder, path)) ? readFileSync(join(folder, path), "utf8") : undefined;
   const manifest = parseManifest(readProjectFile("package.json"));
-  const requiredEntries = requiredManifest();
+  const requiredManifestFields = requiredManifest();
   const nameSetting = `"name": "${workerName(folder)}"`;
   const files = new Map([
     ["wrangler.jsonc", readTemplate("wrangler.jsonc").replace(/"name": "[^"]*"/, nameSetting)],
@@ -30,7 +30,7 @@ export function planWorkerProject(folder: string): Map<string, string> {
   const conflicts = [
     ...[...files].filter(([path, text]) => (readProjectFile(path) ?? text) !== text).map(([path]) => path),
     ...["wrangler.toml", "wrangler.json"].filter((path) => readProjectFile(path) !== undefined),
-    ...Object.entries(requiredEntries.scripts ?? {})
+    ...Object.entries(requiredManifestFields.scripts ?? {})
       .filter(([name, script]) => (manifest.scripts?.[name] ?? script) !== script)
       .map(([name]) => `"${name}" script in package.json`),
   ];
@@ -39,7 +39,10 @@ export function planWorkerProject(folder: string): Map<string, string> {
       `Nothing was written because this directory already has its own ${conflicts.join(", ")}. Use an empty directory.`,
     );
 
-  files.set("package.json", `${JSON.stringify(addToManifest(manifest, requiredEntries), undefined, 2)}\n`);
+  files.set(
+    "package.json",
+    `${JSON.stringify(addToManifest(manifest, requiredManifestFields), undefined, 2)}\n`,
+  );
   files.set(
     ".gitignore",
     appendMissingLines(readProjectFile(".gitignore") ?? "", readTemplate(".gitignore", "__dot__gitignore")),
@@ -93,18 +96,21 @@ function parseManifest(text = "{}"): Manifest {
 }
 
 /** Preserves the user's dependency versions. */
-function addToManifest(manifest: Manifest, requiredEntries: Manifest): object {
+function addToManifest(manifest: Manifest, requiredManifestFields: Manifest): object {
   const existingDependencies = { ...manifest.dependencies, ...manifest.devDependencies };
   const pickMissingDependencies = (section: ManifestSection) =>
     Object.fromEntries(Object.entries(section ?? {}).filter(([name]) => !existingDependencies[name]));
   return {
     private: true,
     ...manifest,
-    scripts: { ...manifest.scripts, ...requiredEntries.scripts },
-    dependencies: { ...manifest.dependencies, ...pickMissingDependencies(requiredEntries.dependencies) },
+    scripts: { ...manifest.scripts, ...requiredManifestFields.scripts },
+    dependencies: {
+      ...manifest.dependencies,
+      ...pickMissingDependencies(requiredManifestFields.dependencies),
+    },
     devDependencies: {
       ...manifest.devDependencies,
-      ...pickMissingDependencies(requiredEntries.devDependencies),
+      ...pickMissingDependencies(requiredManifestFields.devDependencies),
     },
   };
 }

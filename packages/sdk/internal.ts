@@ -48,12 +48,12 @@ export { manualOccurrence } from "./cron/schedule/occurrence.ts";
 export { allowedDelayMs } from "./cron/status/lateness-rules.ts";
 export { type ExplainedKey, explainKey, type ReadableResult } from "./http/explain-idempotency-key.ts";
 export { bufferBody } from "./http/hono/buffer-request-body.ts";
-export { matchedEntries } from "./http/hono/tracking/matched-route-entries.ts";
+export { getMatchedRouterEntries } from "./http/hono/tracking/matched-route-entries.ts";
 export { possibleOnceKeys } from "./http/request-once-key.ts";
 export { mayBeRequestKey, summarizeResponse } from "./http/response-summary.ts";
 export { replayResponse, type StoredResponse } from "./http/stored-response.ts";
 export {
-  candidateKeys,
+  candidateOnceKeys,
   type ForgetResult,
   forgetKey,
   hasValidKeyLength,

@@ -2,7 +2,7 @@ import { globSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import {
-  duplicateIsFirstCheck,
+  isFirstDuplicateCheck,
   jobDuplicateCheck,
   onceDuplicateCheck,
 } from "../../packages/cli/doctor/checks/duplicate-suppression.ts";
@@ -13,7 +13,11 @@ import type { Check } from "../../packages/cli/doctor/checks-and-findings.ts";
 import { type DoctorDatabase, restDatabase } from "../../packages/cli/doctor/database-client.ts";
 import { runChecks } from "../../packages/cli/doctor/run-checks.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
-import { LUA_ERROR_EXPRESSIONS, withErrorsAs, withRewrittenScripts } from "../support/lua-script-rewriter.ts";
+import {
+  LUA_ERROR_EXPRESSIONS,
+  withPcallErrorsAs,
+  withRewrittenScripts,
+} from "../support/lua-script-rewriter.ts";
 
 onRealEngine("holdfast doctor on a server whose Lua scripting differs from Redis", (f) => {
   /** Runs a check on Redis, rewriting each script to emulate a different server. */
@@ -31,14 +35,14 @@ onRealEngine("holdfast doctor on a server whose Lua scripting differs from Redis
   it.each(LUA_ERROR_EXPRESSIONS)(
     "reports an error if redis.pcall returns %s for a failed command",
     async (form) => {
-      expect(await check(scriptErrorsCheck, withErrorsAs(form))).toMatchObject({
+      expect(await check(scriptErrorsCheck, withPcallErrorsAs(form))).toMatchObject({
         status: "problem",
         severity: "error",
       });
     },
   );
 
-  it.each([onceDuplicateCheck, jobDuplicateCheck, duplicateIsFirstCheck])(
+  it.each([onceDuplicateCheck, jobDuplicateCheck, isFirstDuplicateCheck])(
     "reports an error if a duplicate call runs again in the $id check",
     async (which) => {
       const forgetting = (source: string) => `

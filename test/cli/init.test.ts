@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import { tmpdir } from "node:os";
 import { dirname, join, resolve } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
-import { planWorkerProject } from "../../packages/cli/scaffold-worker-project.ts";
+import { buildWorkerFiles } from "../../packages/cli/scaffold-worker-project.ts";
 
 // Tests `holdfast init` in nonempty folders. test/package/install/init-worker-project.test.ts runs the generated
 // project.
@@ -33,7 +33,7 @@ it("holdfast init generates every file in apps/worker except the repository-only
     .trim()
     .split("\n")
     .filter((path) => !ours.includes(path) && !path.startsWith("template/"));
-  const planned = planWorkerProject(folderWith([["package.json", INSTALLED]], "holdfast"));
+  const planned = buildWorkerFiles(folderWith([["package.json", INSTALLED]], "holdfast"));
   expect([...planned.keys()].sort()).toEqual([...files, ".dev.vars"].sort());
   for (const path of files.filter((path) => path !== "package.json"))
     expect(planned.get(path), path).toBe(readFileSync(join("apps/worker", path), "utf8"));
@@ -41,7 +41,7 @@ it("holdfast init generates every file in apps/worker except the repository-only
 
 it("the deprecated template for npm create cloudflare matches the project that holdfast init generates", () => {
   const read = (path: string) => readFileSync(join("apps/worker/template", path), "utf8");
-  const planned = planWorkerProject(folderWith([["package.json", INSTALLED]], "locks"));
+  const planned = buildWorkerFiles(folderWith([["package.json", INSTALLED]], "locks"));
   for (const path of ["src/index.ts", "dev.mjs", ".dev.vars.example"])
     expect(read(path), path).toBe(planned.get(path));
   expect(read("__dot__gitignore")).toBe(planned.get(".gitignore"));
@@ -57,7 +57,7 @@ it("the deprecated template for npm create cloudflare matches the project that h
 
 it("holdfast init copies only the scripts and dependencies that users need into package.json", () => {
   const { dependencies, devDependencies } = JSON.parse(readFileSync("apps/worker/package.json", "utf8"));
-  const planned = planWorkerProject(folderWith([["package.json", INSTALLED]]));
+  const planned = buildWorkerFiles(folderWith([["package.json", INSTALLED]]));
   expect(JSON.parse(planned.get("package.json") ?? "")).toEqual({
     private: true,
     scripts: { deploy: "wrangler deploy", dev: "node dev.mjs" },
@@ -68,12 +68,12 @@ it("holdfast init copies only the scripts and dependencies that users need into 
 
 it("holdfast init generates a unique API key per project, and changes nothing on a second run", () => {
   const folders = [1, 2].map(() => folderWith([["package.json", INSTALLED]]));
-  for (const folder of folders) write(folder, planWorkerProject(folder));
+  for (const folder of folders) write(folder, buildWorkerFiles(folder));
   const keys = folders.map(
     (folder) => /^HOLDFAST_API_KEY=(.{32})$/m.exec(readFileSync(join(folder, ".dev.vars"), "utf8"))?.[1],
   );
   expect(new Set(keys).size).toBe(2);
-  expect(folders.map((folder) => planWorkerProject(folder).size)).toEqual([0, 0]);
+  expect(folders.map((folder) => buildWorkerFiles(folder).size)).toEqual([0, 0]);
 });
 
 it("npm run dev tells the user to copy .dev.vars.example if .dev.vars is missing", () => {
@@ -83,7 +83,7 @@ it("npm run dev tells the user to copy .dev.vars.example if .dev.vars is missing
 
 it("holdfast init keeps existing versions, scripts, and .gitignore entries in files with a BOM or CRLF", () => {
   const manifest = { scripts: { test: "vitest" }, devDependencies: { holdfast: "1.0.0", hono: "^5" } };
-  const planned = planWorkerProject(
+  const planned = buildWorkerFiles(
     folderWith([
       ["package.json", `\uFEFF${JSON.stringify(manifest)}`],
       [".gitignore", "node_modules/\r\nnotes"],
@@ -98,7 +98,7 @@ it.each([
   ["My Locks (2)", "my-locks-2"],
   ["ロック", "locks"],
 ])("holdfast init in the folder %s names the Worker %s", (folder, name) => {
-  const planned = planWorkerProject(folderWith([["package.json", INSTALLED]], folder));
+  const planned = buildWorkerFiles(folderWith([["package.json", INSTALLED]], folder));
   expect(planned.get("wrangler.jsonc")).toContain(`"name": "${name}"`);
 });
 
@@ -116,5 +116,5 @@ it.each<[string, Record<string, string>, RegExp]>([
     /"dev" script/,
   ],
 ])("holdfast init rejects a folder with %s", (_, files, text) => {
-  expect(() => planWorkerProject(folderWith(Object.entries(files)))).toThrow(text);
+  expect(() => buildWorkerFiles(folderWith(Object.entries(files)))).toThrow(text);
 });

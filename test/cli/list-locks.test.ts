@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { watchLocks } from "../../packages/cli/list-locks.ts";
+import { listLocksForWatch } from "../../packages/cli/list-locks.ts";
 import { createClient } from "../../packages/sdk/client/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { lockService } from "../../packages/service/server/index.ts";
@@ -32,23 +32,23 @@ async function start(rewrite = (url: string) => url) {
   return { client, urls, setScanAge };
 }
 
-test("watchLocks sends one request per page of locks", async () => {
+test("listLocksForWatch sends one request per page of locks", async () => {
   const { client, urls } = await start();
-  const { locks, note } = await watchLocks(client, "order:");
+  const { locks, note } = await listLocksForWatch(client, "order:");
   expect(locks).toMatchObject(names.map((name) => ({ name, held: true })));
   expect([urls.length, note]).toEqual([2, undefined]);
 });
 
-test("watchLocks uses the service's cached scan, and notes that newer locks may be missing", async () => {
+test("listLocksForWatch uses the service's cached scan, and notes that newer locks may be missing", async () => {
   const { client, setScanAge } = await start();
   await setScanAge(3_600_000);
-  expect(await watchLocks(client, "")).toEqual({
+  expect(await listLocksForWatch(client, "")).toEqual({
     locks: [],
     note: expect.stringMatching(/directly with the SDK in the last 1h.* may be missing/),
   });
 });
 
-test("watchLocks still lists all locks if the service rejects the sorted query", async () => {
+test("listLocksForWatch still lists all locks if the service rejects the sorted query", async () => {
   const { client } = await start((url) => url.replace("sort=name", "unknown=true"));
-  expect((await watchLocks(client, "")).locks.map(({ name }) => name)).toEqual(names);
+  expect((await listLocksForWatch(client, "")).locks.map(({ name }) => name)).toEqual(names);
 });

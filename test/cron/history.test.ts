@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import type { JobStatus } from "../../packages/sdk/cron/index.ts";
 import { jobKeys } from "../../packages/sdk/runs/commands/redis-key-names.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { avoidHourBoundary, distantHour } from "../support/timing-tolerance.ts";
+import { avoidHourBoundary, distantPastHour } from "../support/timing-tolerance.ts";
 import { allJobs, cronClient, startRun, throwing } from "./client-helpers.ts";
 
 const DAY_MS = 86_400_000;
@@ -42,7 +42,7 @@ onEveryEngine("cron history", (f) => {
   it("lists jobs by prefix with their schedules, next times, and whether they are overdue", async () => {
     const prefix = `${f.name()}-`;
     const { cron } = cronClient(f);
-    const daily = { schedule: `0 ${distantHour()} * * *`, timeZone: "Europe/Berlin" };
+    const daily = { schedule: `0 ${distantPastHour()} * * *`, timeZone: "Europe/Berlin" };
     const before = Date.now();
     await cron.run({ job: `${prefix}fine`, ...daily }, () => 1);
     await cron.run({ job: `${prefix}plain`, occurrence: "x" }, () => 1);
@@ -158,7 +158,7 @@ onEveryEngine("retention of a job's records", (f) => {
     ["* * *", 7, "a daily job"],
     ["1 1 *", 366, "a yearly job"],
   ])("keeps the records of schedule '0 <hour> %s' for at least %i days (%s)", async (dates, days) => {
-    const schedule = `0 ${distantHour()} ${dates}`;
+    const schedule = `0 ${distantPastHour()} ${dates}`;
     const job = f.name();
     const { cron } = cronClient(f);
     const { occurrence } = await cron.run({ job, schedule }, () => 1);

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { createLocks } from "../../packages/sdk/core/index.ts";
 import { parseDefaults } from "../../packages/sdk/core/lease/acquire-options.ts";
-import { TRIGGER_LIMIT_MS } from "../../packages/sdk/cron/platforms/cloudflare/lease-limits.ts";
+import { TRIGGER_TIME_LIMIT_MS } from "../../packages/sdk/cron/platforms/cloudflare/lease-limits.ts";
 import { LOCK_AT_MOST_FOR_MS } from "../../packages/sdk/cron/platforms/vercel/delivery-handler.ts";
 import { vercelCron } from "../../packages/sdk/cron/platforms/vercel/route-handler.ts";
 import { checkOptions } from "../../packages/sdk/http/idempotency-options.ts";
@@ -83,7 +83,11 @@ it.each<[string, DefaultValue]>([
 });
 
 it.each([
-  ["CronHandlerOptions.lockAtMostForMs", "Cloudflare", [TRIGGER_LIMIT_MS, TRIGGER_LIMIT_MS / 60_000]],
+  [
+    "CronHandlerOptions.lockAtMostForMs",
+    "Cloudflare",
+    [TRIGGER_TIME_LIMIT_MS, TRIGGER_TIME_LIMIT_MS / 60_000],
+  ],
   ["CronHandlerOptions.lockAtMostForMs", "Vercel", [LOCK_AT_MOST_FOR_MS, LOCK_AT_MOST_FOR_MS / 60_000]],
   ["OnceOptions.maxResultLength", "`once`", [oncePlan.maxResultLength]],
 ])("the JSDoc of %s gives the correct default for %s", (name, call, values) => {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Locks } from "../../packages/sdk/core/index.ts";
 import { type Fixture, onEveryEngine } from "../support/fixture.ts";
-import { recordExpiresAt, recordKey } from "../support/redis-server-state.ts";
+import { lockRecordKey, recordExpiresAt } from "../support/redis-server-state.ts";
 
 const HOUR_MS = 3_600_000;
 
@@ -20,9 +20,9 @@ function expectGrowth(fences: readonly number[]): void {
 /** Sets a lock's last fencing token as if the server's clock had been set back by `ms`. */
 async function putFenceAhead({ gateway }: Fixture, name: string, fence: number, ms: number): Promise<number> {
   const ahead = fence + ms * 1000;
-  const record = String(await gateway.command("GET", recordKey(name)));
+  const record = String(await gateway.command("GET", lockRecordKey(name)));
   expect(record).toContain(String(fence));
-  await gateway.command("SET", recordKey(name), record.replace(String(fence), String(ahead)), "KEEPTTL");
+  await gateway.command("SET", lockRecordKey(name), record.replace(String(fence), String(ahead)), "KEEPTTL");
   return ahead;
 }
 

@@ -3,7 +3,7 @@ import { manualClock } from "../../packages/dev/testing/index.ts";
 import { type Lease, LockLostError } from "../../packages/sdk/core/index.ts";
 import { EventOrder } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { recordKey } from "../support/redis-server-state.ts";
+import { lockRecordKey } from "../support/redis-server-state.ts";
 
 const ALWAYS = Number.POSITIVE_INFINITY;
 
@@ -67,7 +67,7 @@ onEveryEngine("P5 reporting a lost lease", (fixture) => {
 
   const takers: [string, (name: string) => Promise<unknown>][] = [
     ["is force-released", (name) => fixture.client().locks.forceRelease(name)],
-    ["is deleted from the store", (name) => fixture.gateway.command("DEL", recordKey(name))],
+    ["is deleted from the store", (name) => fixture.gateway.command("DEL", lockRecordKey(name))],
   ];
   it.each(takers)("P5 a holder whose lease %s is notified by its next renewal", async (_, take) => {
     const clock = manualClock();

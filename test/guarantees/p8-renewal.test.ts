@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
 import type { Lease, LockEvent, LockLostError } from "../../packages/sdk/core/index.ts";
-import { countingClock } from "../../packages/sdk/core/test-clock.ts";
+import { createTimerCountingClock } from "../../packages/sdk/core/test-clock.ts";
 import { eventually, WAIT_OPTIONS } from "../core/waiting/helpers.ts";
 import { type Client, onEveryEngine } from "../support/fixture.ts";
 import { STALL_MS } from "../support/timing-tolerance.ts";
@@ -16,7 +16,7 @@ const ended = (signal: AbortSignal) => eventually(() => signal.aborted, true);
 onEveryEngine("P8 automatic lease renewal", (f) => {
   it("is on by default in request() and stops when the callback settles", async () => {
     const name = f.name();
-    const clock = countingClock();
+    const clock = createTimerCountingClock();
     const client = f.client({ clock });
     await client.locks.request(name, { ttlMs: TTL_MS }, () => renewed(client, 5));
     expect(clock.pending).toBe(0);
@@ -24,7 +24,7 @@ onEveryEngine("P8 automatic lease renewal", (f) => {
   });
 
   it("uses one timer per lease plus one per renewing lease, and clears them all on release", async () => {
-    const clock = countingClock();
+    const clock = createTimerCountingClock();
     const client = f.client({ clock });
     const take = (renew: boolean) => client.locks.acquire(f.name(), { ttlMs: 60_000, renew });
 
@@ -38,7 +38,7 @@ onEveryEngine("P8 automatic lease renewal", (f) => {
 
   it('stops at maxHoldMs, aborts lease.signal with "max-hold", and lets another client acquire the lock', async () => {
     const name = f.name();
-    const clock = countingClock();
+    const clock = createTimerCountingClock();
     const client = f.client({ clock });
     const started = performance.now();
     const lease = await client.locks.acquire(name, { ttlMs: TTL_MS, renew: { maxHoldMs: 1500 } });

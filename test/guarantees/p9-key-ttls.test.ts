@@ -1,13 +1,13 @@
 import { expect, it } from "vitest";
 import { enqueue, eventually, readState } from "../core/waiting/helpers.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { recordKey } from "../support/redis-server-state.ts";
+import { lockRecordKey } from "../support/redis-server-state.ts";
 
 const HOUR_MS = 3_600_000;
 
 onEveryEngine("TTLs of a lock's Redis keys", (f) => {
   const ttlOf = async (name: string, suffix = "") =>
-    Number(await f.gateway.command("PTTL", recordKey(name) + suffix));
+    Number(await f.gateway.command("PTTL", lockRecordKey(name) + suffix));
   const pool = (name: string, permits: number) => f.client().locks.semaphore(name, { permits });
   const times = <T>(count: number, item: T) => Array.from({ length: count }, () => item);
 
@@ -49,7 +49,7 @@ onEveryEngine("TTLs of a lock's Redis keys", (f) => {
   it("a semaphore's permits become free again even if its :holders and :expiries keys are deleted", async () => {
     const name = f.name();
     for (const semaphore of times(10, pool(name, 12))) await semaphore.acquire({ ttlMs: 500 });
-    await f.gateway.command("DEL", `${recordKey(name)}:holders`, `${recordKey(name)}:expiries`);
+    await f.gateway.command("DEL", `${lockRecordKey(name)}:holders`, `${lockRecordKey(name)}:expiries`);
     await eventually(async () => (await readState(f, name)).used, 0);
     expect(await pool(name, 12).tryAcquire({ weight: 12 })).not.toBeNull();
   });

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { watchListeners } from "../../packages/dev/testing/index.ts";
 import { HoldfastError } from "../../packages/sdk/core/index.ts";
-import { countingClock } from "../../packages/sdk/core/test-clock.ts";
+import { createTimerCountingClock } from "../../packages/sdk/core/test-clock.ts";
 import { eventually, untilWaiting, WAIT_OPTIONS } from "../core/waiting/helpers.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { STALL_MS } from "../support/timing-tolerance.ts";
@@ -71,7 +71,7 @@ onEveryEngine("P9 resource leaks", (f) => {
   });
 
   it("acquire calls that share a signal add one listener and leave no listeners or timers, whatever the outcome", async () => {
-    const clock = countingClock();
+    const clock = createTimerCountingClock();
     const { locks } = f.client({ clock });
     const name = f.name();
     const caller = new AbortController();
@@ -98,7 +98,7 @@ onEveryEngine("P9 resource leaks", (f) => {
   });
 
   it("a lease clears its timers when it expires, is released, or is force-released", async () => {
-    const clock = countingClock();
+    const clock = createTimerCountingClock();
     const { locks } = f.client({ clock });
     const forced = f.name();
     await locks.acquire(f.name(), { ttlMs: 300 + STALL_MS });

@@ -3,11 +3,11 @@ import { type IdempotentOptions, idempotent } from "../../packages/sdk/http/inde
 import { createOnce, type Once } from "../../packages/sdk/once/index.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { currentVersion, storeOf } from "../support/mixed-versions.ts";
+import { createStoreForVersion, currentVersion } from "../support/mixed-versions.ts";
 import { headersForAnn, summarizeError } from "./payment-app.ts";
 
 onEveryEngine("idempotent() when a changed request reuses a key", (fixture) => {
-  const newOnce = () => createOnce({ store: storeOf(currentVersion, fixture) });
+  const newOnce = () => createOnce({ store: createStoreForVersion(currentVersion, fixture) });
 
   /** A route that confirms any code except "wrong". All requests use the same key. */
   function route(answerWrong: () => Response) {

@@ -21,7 +21,9 @@ describe("generated Lua scripts", () => {
   it("have line numbers that map back to the source files", () => {
     const lines = generated.acquireScript.source.split("\n");
     const line = lines.findIndex((text) => text.includes("redis.call('TIME')")) + 1;
-    expect(locate("acquire", line)).toMatch(/lib\/clock\.lua:\d+: local time = redis\.call\('TIME'\)$/);
+    expect(locate("acquire", line)).toMatch(
+      /lib\/server-clock\.lua:\d+: local time = redis\.call\('TIME'\)$/,
+    );
     expect(locate("acquire", lines.length - 1)).toMatch(/lua\/acquire\.lua:\d+: return /);
   });
 });

@@ -87,9 +87,13 @@ describe("the Lua script build", () => {
   });
 
   it.each([
-    ["return Sample.misspelled()", undefined, /sample\.lua:2: the module jobs\.listing has no "misspelled"/],
+    ["return Sample.misspelled()", undefined, /sample\.lua:2: the module jobs\.job-list has no "misspelled"/],
     ["return Sample[ARGV[1]]", undefined, /sample\.lua:2: .* can only be used as `Module\.name`/],
-    ["return 1", "local Sample = {}\nredis.call('PING')\nreturn Sample", /listing\.lua: line 2: .* function/],
+    [
+      "return 1",
+      "local Sample = {}\nredis.call('PING')\nreturn Sample",
+      /job-list\.lua: line 2: .* function/,
+    ],
     ["return 1 +", undefined, /sample\.lua: \[2:\d+\]/],
   ])(
     "throws an error with the file and line if a script or module is invalid: %s",

@@ -2,7 +2,11 @@ import { beforeAll, expect, test, vi } from "vitest";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { processHistory } from "../../packages/service/server/history/process-events.ts";
-import { type LockApp, lockApp, testService } from "../../packages/service/server/test-service.ts";
+import {
+  createTestLockApp,
+  type TestLockApp,
+  testService,
+} from "../../packages/service/server/test-service.ts";
 
 // In a large installation, dashboard requests must read little data and return small responses.
 
@@ -13,13 +17,13 @@ const MOST_BYTES = 250_000;
 const AT_ONCE = 100;
 
 const service = testService();
-let app: LockApp;
+let app: TestLockApp;
 
 beforeAll(async () => {
   const { gateway } = service;
   const options = { ...service.options(), history: { events: EVENTS } };
   const { redis, namespace } = options;
-  app = lockApp(options);
+  app = createTestLockApp(options);
   const store = restStore(redis);
   const parts = (count: number) => Array.from({ length: count / AT_ONCE }, (_, i) => i * AT_ONCE);
   const range = (from: number) => Array.from({ length: AT_ONCE }, (_, i) => from + i);

@@ -4,7 +4,11 @@ import { createClient } from "../../packages/sdk/client/index.ts";
 import { checkAlerts } from "../../packages/service/server/alerts/run-checks.ts";
 import { lockService } from "../../packages/service/server/app/lock-service.ts";
 import type { ServiceEvent } from "../../packages/service/server/options/service-events.ts";
-import { lockApp, recordingClient, testService } from "../../packages/service/server/test-service.ts";
+import {
+  createTestLockApp,
+  recordingClient,
+  testService,
+} from "../../packages/service/server/test-service.ts";
 
 // What the service reports when its own requests fail.
 
@@ -114,7 +118,7 @@ test("the alert check finishes and reports the error if a webhook's error respon
 async function webhookTrouble(respond: () => Promise<Response>): Promise<string> {
   const reasons: unknown[] = [];
   const onEvent = (event: ServiceEvent) => void (event.type === "trouble" && reasons.push(event.reason));
-  const { context, record } = lockApp({ ...service.options(), onEvent });
+  const { context, record } = createTestLockApp({ ...service.options(), onEvent });
   await record([{ type: "lost", name: "a", attempt: "a" }]);
   mockPeer(respond);
   await checkAlerts(

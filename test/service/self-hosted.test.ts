@@ -7,8 +7,8 @@ import { RedisClient } from "../../packages/service/server/instance/redis-client
 import type { Service } from "../../packages/service/server/instance/service-state.ts";
 import {
   createReaderHeaders,
+  createTestLockApp,
   expectProblem,
-  lockApp,
   OPERATOR_KEY,
   OPERATOR_REQUEST_INIT,
   send,
@@ -26,7 +26,7 @@ const WAKE_UPS = { body: { channel: `wake:${"w".repeat(22)}` } };
 
 function startService(url = srh().url) {
   const trouble: ServiceEvent[] = [];
-  const service = lockApp({
+  const service = createTestLockApp({
     redis: { url, token: srh().token },
     namespace: crypto.randomUUID(),
     operatorKey: OPERATOR_KEY,

@@ -20,9 +20,9 @@ import { RELEASE_COMMITS, type ReleaseName } from "../releases/commits.ts";
 // Rebuilds released versions from Git on demand, to test that their apps and data keep working.
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
-export const RELEASED_LIBRARIES = join(ROOT, "test/releases/interop/libraries/node_modules");
+export const RELEASE_DEPENDENCIES_DIR = join(ROOT, "test/releases/interop/libraries/node_modules");
 /** Located under the releases' dependencies so imports resolve to them. */
-const BUILD_CACHE_DIR = join(RELEASED_LIBRARIES, ".released");
+const BUILD_CACHE_DIR = join(RELEASE_DEPENDENCIES_DIR, ".released");
 const SOURCES_CACHE_DIR = join(ROOT, "node_modules/.released");
 
 /** The modules to build for each release, with their old and current import paths. */
@@ -52,14 +52,14 @@ export function isCommitInClone(commit: string): boolean {
 }
 
 /** Extracts a release's sources and links its dependencies from this workspace. */
-export function releaseSources(commit: string): string {
+export function extractReleaseSources(commit: string): string {
   const folder = join(SOURCES_CACHE_DIR, commit);
   if (existsSync(folder)) return folder;
   mkdirSync(SOURCES_CACHE_DIR, { recursive: true });
   const tempFolder = mkdtempSync(join(SOURCES_CACHE_DIR, "."));
   const archive = execFileSync("git", ["archive", commit], { cwd: ROOT, maxBuffer: 1 << 30 });
   execFileSync("tar", ["-x", "-C", tempFolder], { input: archive });
-  symlinkSync(RELEASED_LIBRARIES, join(tempFolder, "node_modules"));
+  symlinkSync(RELEASE_DEPENDENCIES_DIR, join(tempFolder, "node_modules"));
   if (hasWorkspaceLayout(tempFolder)) {
     // The linked Lua isn't committed. Generating it requires tsx because Node won't run TypeScript under
     // `node_modules`.
@@ -76,25 +76,25 @@ function hasWorkspaceLayout(sourcesFolder: string): boolean {
 }
 
 /** Maps a release's public import paths and private package exports to source files. */
-export async function importsOf(commit: string): Promise<Record<string, string>> {
-  const sourcesFolder = releaseSources(commit);
+export async function releaseImportPaths(commit: string): Promise<Record<string, string>> {
+  const sourcesFolder = extractReleaseSources(commit);
   const packagesFolder = join(sourcesFolder, "packages");
   const privateExports = Object.entries(
     hasWorkspaceLayout(sourcesFolder) ? workspaceExports(packagesFolder) : {},
   );
   const privateExportFiles = privateExports.map(([name, file]) => [name, join(packagesFolder, file)]);
-  return { ...(await entriesOf(commit)), ...Object.fromEntries(privateExportFiles) };
+  return { ...(await releaseEntryPoints(commit)), ...Object.fromEntries(privateExportFiles) };
 }
 
 /** Maps a release's public import paths to source files. */
-export async function entriesOf(commit: string): Promise<Record<string, string>> {
-  const sourcesFolder = releaseSources(commit);
+export async function releaseEntryPoints(commit: string): Promise<Record<string, string>> {
+  const sourcesFolder = extractReleaseSources(commit);
   if (!existsSync(join(sourcesFolder, "packages/core"))) {
-    const entries = hasWorkspaceLayout(sourcesFolder)
+    const entryPoints = hasWorkspaceLayout(sourcesFolder)
       ? entriesIn(join(sourcesFolder, "packages"))
       : await readEntryPoints(sourcesFolder);
     return Object.fromEntries(
-      Object.entries(entries).map(([subpath, file]) => [
+      Object.entries(entryPoints).map(([subpath, file]) => [
         join("holdfast", subpath),
         join(sourcesFolder, "packages", file),
       ]),
@@ -123,7 +123,7 @@ export async function releaseFolder(commit: string): Promise<string> {
   if (existsSync(folder)) return folder;
   mkdirSync(BUILD_CACHE_DIR, { recursive: true });
   const tempFolder = mkdtempSync(join(BUILD_CACHE_DIR, "."));
-  await bundleRelease(await importsOf(commit), tempFolder);
+  await bundleRelease(await releaseImportPaths(commit), tempFolder);
   return moveIntoPlace(tempFolder, folder);
 }
 
@@ -138,7 +138,7 @@ function moveIntoPlace(tempFolder: string, folder: string): string {
   return folder;
 }
 
-async function bundleRelease(entries: Readonly<Record<string, string>>, folder: string): Promise<void> {
+async function bundleRelease(entryPoints: Readonly<Record<string, string>>, folder: string): Promise<void> {
   const bundle = await rolldown({
     input: Object.fromEntries(
       Object.keys(IMPORT_PATHS_BY_MODULE).map((moduleName) => [moduleName, `\0${moduleName}`]),
@@ -151,13 +151,13 @@ async function bundleRelease(entries: Readonly<Record<string, string>>, folder: 
         name: "released",
         resolveId(id) {
           if (/^[./\0]/.test(id)) return id.startsWith("\0") ? id : null;
-          return entries[id] ?? { id, external: true };
+          return entryPoints[id] ?? { id, external: true };
         },
         load: (id) =>
           id.startsWith("\0")
             ? IMPORT_PATHS_BY_MODULE[id.slice(1)]
-                ?.filter((path) => path in entries)
-                .map((path) => `export * from ${JSON.stringify(entries[path])};`)
+                ?.filter((path) => path in entryPoints)
+                .map((path) => `export * from ${JSON.stringify(entryPoints[path])};`)
                 .join("\n")
             : null,
       },

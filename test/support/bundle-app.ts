@@ -5,8 +5,8 @@ import { ENTRIES, PACKAGES } from "../../scripts/package/entries.ts";
 const packageSourcesPlugin: Plugin = {
   name: "package-sources",
   resolveId(id) {
-    const source = /^holdfast(?=\/|$)/.test(id) ? ENTRIES[id.replace("holdfast", ".")] : undefined;
-    return source === undefined ? null : `${PACKAGES}/${source}`;
+    const sourcePath = /^holdfast(?=\/|$)/.test(id) ? ENTRIES[id.replace("holdfast", ".")] : undefined;
+    return sourcePath === undefined ? null : `${PACKAGES}/${sourcePath}`;
   },
 };
 

@@ -1,6 +1,6 @@
 import type { Browser } from "puppeteer-core";
 import { chromiumPath, firefoxPath, webKitDriverPath, xvfbPath } from "../../scripts/system-packages.ts";
-import { startFirefox, startRealChromium } from "./puppeteer-browsers.ts";
+import { startFirefox, startThrottledChromium } from "./puppeteer-browsers.ts";
 import { startWebKit } from "./webkit.ts";
 
 /** Tab operations that every browser supports. */
@@ -23,7 +23,7 @@ export const BROWSERS = [
   {
     name: "Chromium",
     isInstalled: chromiumPath() !== null,
-    start: async () => fromPuppeteer(await startRealChromium()),
+    start: async () => fromPuppeteer(await startThrottledChromium()),
   },
   {
     name: "Firefox",

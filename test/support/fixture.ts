@@ -51,7 +51,7 @@ export interface Client {
 export const TOKEN = "test-token";
 let nameCounter = 0;
 
-export interface Backend<G> {
+export interface TestBackend<G> {
   readonly gateway: G;
   /** Restarts the engine without its data. */
   restart(): Promise<void>;
@@ -59,24 +59,25 @@ export interface Backend<G> {
 }
 
 /** Runs lock tests on a real engine, using virtual or real time depending on the Vitest project. */
-export function onEveryEngine(title: string, tests: (fixture: Fixture) => void): void {
-  if (inject("time") === "virtual") describeOnBackend(`${title} [virtual time]`, startVirtualBackend, tests);
-  else onRealEngine(title, tests);
+export function onEveryEngine(title: string, defineTests: (fixture: Fixture) => void): void {
+  if (inject("time") === "virtual")
+    describeOnBackend(`${title} [virtual time]`, startVirtualBackend, defineTests);
+  else onRealEngine(title, defineTests);
 }
 
 /** Runs tests that need sockets, processes or real time, on redis-server if it is installed. */
-export function onRealEngine(title: string, tests: (fixture: Fixture<Gateway>) => void): void {
+export function onRealEngine(title: string, defineTests: (fixture: Fixture<Gateway>) => void): void {
   // `npm test` installs redis-server or warns that these tests can't run. In CI, they fail without it.
   for (const engine of engines())
-    describeOnBackend(`${title} [${engine.name}]`, () => startRealBackend(engine), tests);
+    describeOnBackend(`${title} [${engine.name}]`, () => startRealBackend(engine), defineTests);
 }
 
-async function startVirtualBackend(): Promise<Backend<LockGateway>> {
+async function startVirtualBackend(): Promise<TestBackend<LockGateway>> {
   const gateway = await startVirtualGateway(TOKEN);
   return { gateway, restart: () => gateway.engine.restart(), stop: () => gateway.close() };
 }
 
-export async function startRealBackend(engine: TestEngine): Promise<Backend<Gateway>> {
+export async function startRealBackend(engine: TestEngine): Promise<TestBackend<Gateway>> {
   const { redisUrl, restart, stop } = await engine.start();
   const gateway = await startGateway({
     port: 0,
@@ -100,11 +101,11 @@ export async function startRealBackend(engine: TestEngine): Promise<Backend<Gate
 
 function describeOnBackend<G extends LockGateway>(
   title: string,
-  startBackend: () => Promise<Backend<G>>,
-  tests: (fixture: Fixture<G>) => void,
+  startBackend: () => Promise<TestBackend<G>>,
+  defineTests: (fixture: Fixture<G>) => void,
 ): void {
   describe(title, () => {
-    let backend: Backend<G> | undefined;
+    let backend: TestBackend<G> | undefined;
     beforeAll(async () => {
       backend = await startBackend();
     });
@@ -116,12 +117,12 @@ function describeOnBackend<G extends LockGateway>(
     };
     const client = (options?: ClientOptions) => createClient(requireBackend().gateway, options);
     const name = () => `name-${++nameCounter}`;
-    tests({
+    defineTests({
       get gateway() {
         return requireBackend().gateway;
       },
       client,
-      warmClient: async (options) => warmUp(client(options), name()),
+      warmClient: async (options) => warmUpClient(client(options), name()),
       name,
       deliver: ({ url, method, body }) => resendRequest(url, method, body),
       restartEngine: () => requireBackend().restart(),
@@ -154,7 +155,7 @@ export function disconnect(network: FaultyFetch): void {
   network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
 }
 
-async function warmUp(client: Client, name: string): Promise<Client> {
+async function warmUpClient(client: Client, name: string): Promise<Client> {
   const lease = await client.locks.acquire(name);
   await lease.extend();
   await client.locks.inspect(name);

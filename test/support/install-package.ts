@@ -13,17 +13,17 @@ const WORKSPACES = ["packages/*", "test", "tools", "apps/worker", "examples/*"]
   .flatMap((folderGlob) => globSync(folderGlob, { cwd: ROOT }))
   .concat(".");
 
-let unpackedPath: Promise<string> | undefined;
+let pendingUnpackedPath: Promise<string> | undefined;
 
 /**
  * Installs exactly the files that npm packs into a folder outside the repository, and links the given `libraries` from
  * this workspace. Build the package first.
  */
 export async function installPackage(folder: string, libraries: readonly string[] = []): Promise<void> {
-  unpackedPath ??= packAndExtract();
+  pendingUnpackedPath ??= packAndExtract();
   const nodeModules = join(folder, "node_modules");
   // Copy instead of linking, because Node resolves dependencies from a file's real path.
-  await cp(await unpackedPath, join(nodeModules, "holdfast"), { recursive: true });
+  await cp(await pendingUnpackedPath, join(nodeModules, "holdfast"), { recursive: true });
   await mkdir(join(nodeModules, ".bin"), { recursive: true });
   for (const [command, file] of [
     ["holdfast", "cli"],

@@ -18,7 +18,7 @@ export function withRewrittenScripts(store: Store, rewrite: (source: string) => 
 /** Lua expressions that another engine's `redis.pcall` might return for the error `text`. */
 export const LUA_ERROR_EXPRESSIONS = ["text", "{ error = text }", "false", "nil"];
 
-export const withErrorsAs = (errorExpression: string) => (source: string) =>
+export const withPcallErrorsAs = (errorExpression: string) => (luaSource: string) =>
   `
   local real = redis
   local redis = { call = real.call, sha1hex = real.sha1hex, pcall = function(...)
@@ -27,4 +27,4 @@ export const withErrorsAs = (errorExpression: string) => (source: string) =>
     if text then return ${errorExpression} end
     return reply
   end }
-  ${source}`;
+  ${luaSource}`;

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { createRandom } from "../../packages/dev/testing/seeded-random.ts";
 import type { Lease, Locks } from "../../packages/sdk/core/index.ts";
-import { isDataRejection, type Version } from "./mixed-versions.ts";
+import { isDataRejection, type PackageVersion } from "./mixed-versions.ts";
 
 /** Enough capacity for all clients as readers, or one writer. */
 export const LOCK_CAPACITY = 6;
@@ -14,10 +14,10 @@ export interface AcquireStrategy {
 
 export interface ContentionOptions {
   /** Sorted, with the current version last. */
-  readonly versions: readonly Version[];
+  readonly versions: readonly PackageVersion[];
   readonly name: string;
   readonly strategies: readonly AcquireStrategy[];
-  locksOf(version: Version): Locks;
+  locksOf(version: PackageVersion): Locks;
 }
 
 /** Clients per version and acquisitions per client. */
@@ -36,13 +36,13 @@ export async function runContention({
   locksOf,
 }: ContentionOptions): Promise<number[]> {
   let [heldWeight, maxFence] = [0, 0];
-  const runClient = async (version: Version, label: string) => {
+  const runClient = async (version: PackageVersion, label: string) => {
     const random = createRandom(1, label);
     const locks = locksOf(version);
     let leaseCount = 0;
     for (let round = 0; round < ROUNDS_PER_CLIENT; round++) {
       const { weight, acquire } = random.pick(strategies);
-      const fenceBefore = maxFence;
+      const previousMaxFence = maxFence;
       const lease = await acquire(locks, name).catch((error) => {
         if (version === versions.at(-1) || !isDataRejection(error)) throw error;
         return null;
@@ -51,7 +51,7 @@ export async function runContention({
       leaseCount++;
       heldWeight += weight;
       expect(heldWeight).toBeLessThanOrEqual(LOCK_CAPACITY);
-      expect(lease.fence).toBeGreaterThan(fenceBefore);
+      expect(lease.fence).toBeGreaterThan(previousMaxFence);
       maxFence = Math.max(maxFence, lease.fence);
       if (random.chance(0.5)) await lease.extend();
       heldWeight -= weight;

@@ -13,7 +13,7 @@ import { RELEASES, releaseFolder } from "./build-releases.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "./fixture.ts";
 
 /** One version's packages, as an app imports them. */
-export interface Version {
+export interface PackageVersion {
   readonly name: ReleaseName | "current";
   readonly core: typeof core & typeof commands;
   readonly cron: typeof cron;
@@ -21,7 +21,7 @@ export interface Version {
   readonly hono: typeof hono & typeof middleware;
 }
 
-export const currentVersion: Version = {
+export const currentVersion: PackageVersion = {
   name: "current",
   core: { ...core, ...commands },
   cron,
@@ -33,7 +33,7 @@ export const currentVersion: Version = {
  * Prerelease 2 accesses undeclared keys, which the gateway's key locking rejects. Disable key locking so it runs as it
  * would on Redis and Valkey.
  */
-function withoutKeyLocking(releasedCore: Version["core"]): Version["core"] {
+function withoutKeyLocking(releasedCore: PackageVersion["core"]): PackageVersion["core"] {
   const restStore: typeof core.restStore = (options) => {
     const store = releasedCore.restStore(options);
     return { ...store, run: (script, ...runArgs) => store.run({ ...script, plain: true }, ...runArgs) };
@@ -41,7 +41,7 @@ function withoutKeyLocking(releasedCore: Version["core"]): Version["core"] {
   return { ...releasedCore, restStore };
 }
 
-export const releases: readonly Version[] = await Promise.all(
+export const releases: readonly PackageVersion[] = await Promise.all(
   RELEASES.map(async ({ name, commit }) => {
     const folder = await releaseFolder(commit);
     const importModule = (moduleName: string) => import(pathToFileURL(join(folder, `${moduleName}.js`)).href);
@@ -54,8 +54,8 @@ export const releases: readonly Version[] = await Promise.all(
 
 /** Two versions on one database, where `first` wrote before `second` started. */
 export interface VersionPair {
-  readonly first: Version;
-  readonly second: Version;
+  readonly first: PackageVersion;
+  readonly second: PackageVersion;
   /**
    * Runs `fn`, in which the second version uses the first version's data. The current version must read all of a
    * release's data. A release may reject the current version's data with a clear error, but must never misread it.
@@ -94,21 +94,25 @@ async function ignoreRejectedData(fn: () => Promise<void>): Promise<void> {
 /** Runs the tests for each upgrade and rollback pair. */
 export function forEachVersionPair(
   title: string,
-  tests: (fixture: Fixture, versionPair: VersionPair) => void,
+  defineTests: (fixture: Fixture, versionPair: VersionPair) => void,
 ): void {
   onEveryEngine(title, (fixture) => {
     for (const [pairTitle, versionPair] of versionPairs)
-      describe(pairTitle, () => tests(fixture, versionPair));
+      describe(pairTitle, () => defineTests(fixture, versionPair));
   });
 }
 
 /** Runs the tests for each release alongside the current version. */
 export function forEachRelease(
   title: string,
-  tests: (fixture: Fixture, versions: readonly [release: Version, current: Version]) => void,
+  defineTests: (
+    fixture: Fixture,
+    versions: readonly [release: PackageVersion, current: PackageVersion],
+  ) => void,
 ): void {
   onEveryEngine(title, (fixture) => {
-    for (const release of releases) describe(release.name, () => tests(fixture, [release, currentVersion]));
+    for (const release of releases)
+      describe(release.name, () => defineTests(fixture, [release, currentVersion]));
   });
 }
 
@@ -118,11 +122,11 @@ export function isDataRejection(error: unknown): boolean {
   return code === "kind-mismatch" || code === "refused";
 }
 
-export function storeOf({ core }: Version, fixture: Fixture): core.Store {
+export function createStoreForVersion({ core }: PackageVersion, fixture: Fixture): core.Store {
   return core.restStore({ url: fixture.gateway.url, token: TOKEN, timeoutMs: 10_000 });
 }
 
 /** Creates a client for `version` that behaves like another process. */
-export function locksOf(version: Version, fixture: Fixture): core.Locks {
-  return version.core.createLocks({ store: storeOf(version, fixture) });
+export function createLocksForVersion(version: PackageVersion, fixture: Fixture): core.Locks {
+  return version.core.createLocks({ store: createStoreForVersion(version, fixture) });
 }

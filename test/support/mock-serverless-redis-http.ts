@@ -40,7 +40,7 @@ export async function startMockRestServer(): Promise<MockRestServer> {
     stack.adopt(new Redis(redisUrl), (connection) => connection.disconnect()),
   );
   let nextConnectionIndex = 0;
-  let otherEndCommand = "EXEC";
+  let transactionEndCommand = "EXEC";
   let shouldCollide: ((command: Command) => boolean) | undefined;
 
   /** Writes the commands to the next connection all at once, so only `collideNext` causes a collision. */
@@ -64,7 +64,7 @@ export async function startMockRestServer(): Promise<MockRestServer> {
 
   async function runCommand(command: Command): Promise<CommandResult> {
     if (!consumeCollision(command)) return (await send(command))[0] as CommandResult;
-    return (await send(["MULTI"], command, [otherEndCommand]))[1] as CommandResult;
+    return (await send(["MULTI"], command, [transactionEndCommand]))[1] as CommandResult;
   }
 
   async function runCommands(path: string, commands: Command[]): Promise<CommandResult | CommandResult[]> {
@@ -121,7 +121,7 @@ export async function startMockRestServer(): Promise<MockRestServer> {
     received: [],
     isRedisDown: false,
     collideNext(matchesCommand, endCommand = "EXEC") {
-      otherEndCommand = endCommand;
+      transactionEndCommand = endCommand;
       shouldCollide = matchesCommand;
     },
     [Symbol.asyncDispose]: () => resources.disposeAsync(),

@@ -1,12 +1,15 @@
 /** redlock's types can't be resolved through its `exports`. They match our replacement's, except for the clients. */
 declare module "redlock" {
-  type Facade = typeof import("../../packages/sdk/compat/redlock/index.ts");
+  type CompatRedlock = typeof import("../../packages/sdk/compat/redlock/index.ts");
   type Settings = import("../../packages/sdk/compat/redlock/index.ts").Settings;
 
-  export const ExecutionError: Facade["ExecutionError"];
-  export const ResourceLockedError: Facade["ResourceLockedError"];
-  export const Lock: Facade["Lock"];
-  const Redlock: new (clients: object[], settings?: Partial<Settings>) => InstanceType<Facade["default"]>;
+  export const ExecutionError: CompatRedlock["ExecutionError"];
+  export const ResourceLockedError: CompatRedlock["ResourceLockedError"];
+  export const Lock: CompatRedlock["Lock"];
+  const Redlock: new (
+    clients: object[],
+    settings?: Partial<Settings>,
+  ) => InstanceType<CompatRedlock["default"]>;
   export default Redlock;
 }
 /** redlock 4 ships without types. Its documented API matches our replacement's, except for the clients. */

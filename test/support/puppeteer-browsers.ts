@@ -14,7 +14,7 @@ const NO_THROTTLING_FLAGS = [
 const EARLY_THROTTLING_FLAG = "--enable-features=IntensiveWakeUpThrottling:grace_period_seconds/5";
 
 /** Starts Chromium so that each new tab hides the others in its context. */
-export function startRealChromium(): Promise<Browser> {
+export function startThrottledChromium(): Promise<Browser> {
   const executablePath = chromiumPath();
   if (executablePath === null) throw new Error("Chromium is not installed");
   return launch({
@@ -47,7 +47,7 @@ export function startFirefox(): Promise<Browser> {
 }
 
 /** Freezes a hidden Chromium tab, as a phone would. Returns a function that resumes it. */
-export async function freeze(page: Page): Promise<() => Promise<unknown>> {
+export async function freezeTab(page: Page): Promise<() => Promise<unknown>> {
   const session = await page.createCDPSession();
   await session.send("Page.setWebLifecycleState", { state: "frozen" });
   return () => session.send("Page.setWebLifecycleState", { state: "active" });

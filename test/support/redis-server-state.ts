@@ -1,13 +1,13 @@
 import type { Fixture } from "./fixture.ts";
 
 /** The server's clock, in microseconds since the epoch. */
-export async function serverMicros({ gateway }: Fixture): Promise<number> {
+export async function serverTimeMicros({ gateway }: Fixture): Promise<number> {
   const [seconds, micros] = (await gateway.command("TIME")) as [string, string];
   return Number(seconds) * 1_000_000 + Number(micros);
 }
 
 /** A lock's Redis key in the default namespace. */
-export function recordKey(name: string): string {
+export function lockRecordKey(name: string): string {
   return `holdfast:{${name}}`;
 }
 
@@ -16,5 +16,5 @@ export function recordKey(name: string): string {
  * Rewriting the record may shift it by a millisecond due to rounding.
  */
 export async function recordExpiresAt({ gateway }: Fixture, name: string): Promise<number> {
-  return Number(await gateway.command("PEXPIRETIME", recordKey(name)));
+  return Number(await gateway.command("PEXPIRETIME", lockRecordKey(name)));
 }

@@ -1,4 +1,4 @@
 import { aroundEach } from "vitest";
-import { runAttempt } from "./retry-isolation.ts";
+import { runTestAttempt } from "./retry-isolation.ts";
 
-aroundEach((runTest, { task }) => runAttempt(task.name, runTest, () => task.result?.state === "fail"));
+aroundEach((runTest, { task }) => runTestAttempt(task.name, runTest, () => task.result?.state === "fail"));

@@ -28,7 +28,7 @@ const { setImmediate } = globalThis;
  * - After the attempt fails, it's only printed, because the test stopped before awaiting its promises and that failure
  *   is already reported. Otherwise, the run would fail even if the retry passed.
  */
-export async function runAttempt(
+export async function runTestAttempt(
   testName: string,
   runTest: () => Promise<void>,
   hasFailed: () => boolean,

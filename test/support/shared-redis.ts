@@ -29,9 +29,12 @@ export interface SharedRedis {
 
 let nameCounter = 0;
 
-export function describeWithSharedRedis(title: string, tests: (sharedRedis: SharedRedis) => void): void {
+export function describeWithSharedRedis(
+  title: string,
+  defineTests: (sharedRedis: SharedRedis) => void,
+): void {
   const isRedisMissing = redisServerPath() === null && !process.env.CI;
-  describe.skipIf(isRedisMissing)(title, () => tests(startSharedRedis()));
+  describe.skipIf(isRedisMissing)(title, () => defineTests(startSharedRedis()));
 }
 
 /** Starts a server for the current suite. */

@@ -6,7 +6,7 @@ interface Timer {
 }
 
 /** Simulates time in a deployed Cloudflare Worker. Local workerd behaves differently. */
-export interface WorkerTime {
+export interface SimulatedWorkerTime {
   /** Frozen during computation and advanced by I/O. Inside a timer, it shows the timer's scheduled time. */
   readonly clock: Clock;
   /** The platform's `fetch`. The clock catches up when a request completes or is aborted. */
@@ -18,14 +18,14 @@ export interface WorkerTime {
 }
 
 /** @param roundTripMs - The delay of each request. */
-export function workerTime(baseFetch: typeof fetch = fetch, roundTripMs = 20): WorkerTime {
-  let computedMs = 0;
+export function simulateWorkerTime(baseFetch: typeof fetch = fetch, roundTripMs = 20): SimulatedWorkerTime {
+  let totalComputeMs = 0;
   let lastIoAt = Date.now();
   let timers: Timer[] = [];
   let activeTimer: Timer | undefined;
   let isBusy = false;
   let wakeTimer: ReturnType<typeof setTimeout> | undefined;
-  const trueTimeMs = () => Date.now() + computedMs;
+  const trueNowMs = () => Date.now() + totalComputeMs;
   const now = () => Math.min(lastIoAt, (activeTimer ?? timers[0])?.dueAt ?? lastIoAt);
   const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
@@ -33,12 +33,12 @@ export function workerTime(baseFetch: typeof fetch = fetch, roundTripMs = 20): W
     clearTimeout(wakeTimer);
     const [nextTimer] = timers;
     if (nextTimer && !activeTimer && !isBusy)
-      wakeTimer = setTimeout(fireNextTimer, Math.max(nextTimer.dueAt - trueTimeMs(), 0));
+      wakeTimer = setTimeout(fireNextTimer, Math.max(nextTimer.dueAt - trueNowMs(), 0));
   }
 
   async function fireNextTimer(): Promise<void> {
     activeTimer = timers.shift();
-    lastIoAt = Math.max(trueTimeMs(), activeTimer?.dueAt ?? 0);
+    lastIoAt = Math.max(trueNowMs(), activeTimer?.dueAt ?? 0);
     activeTimer?.run();
     // Continuations of promises that the callback settles also see the timer's scheduled time.
     await pause(0);
@@ -70,11 +70,11 @@ export function workerTime(baseFetch: typeof fetch = fetch, roundTripMs = 20): W
         // Complete as a separate event, never during a timer callback.
         do await pause(1);
         while (activeTimer || isBusy);
-        lastIoAt = trueTimeMs();
+        lastIoAt = trueNowMs();
       }
     },
     compute(ms) {
-      computedMs += ms;
+      totalComputeMs += ms;
       scheduleNextTimer();
     },
     async block(ms) {

@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { fileURLToPath } from "node:url";
-import { type Compatibility, type RunningWorker, startWorkerd } from "./workerd.ts";
+import { type RunningWorker, startWorkerd, type WorkerCompatibility } from "./workerd.ts";
 
 export type { RunningWorker } from "./workerd.ts";
 
@@ -44,7 +44,7 @@ export async function startWorker(
 /** Read from wrangler.jsonc, so that tests use the deployed settings. */
 export async function deployedCompatibility(
   projectUrl: URL = new URL("apps/worker/", ROOT),
-): Promise<Compatibility> {
+): Promise<WorkerCompatibility> {
   const config = await readConfig(projectUrl);
   return {
     compatibilityDate: config.compatibility_date,

@@ -9,9 +9,9 @@ export const STALL_MS = inject("time") === "virtual" ? 0 : 600;
 
 const HOUR_MS = 3_600_000;
 
-/** Delays each test if necessary so it won't cross an hour boundary within `testMs`. */
-export function avoidHourBoundary(testMs = 30_000): void {
-  beforeEach(() => waitPastHourBoundary(testMs));
+/** Delays each test if necessary so it won't cross an hour boundary within `testDurationMs`. */
+export function avoidHourBoundary(testDurationMs = 30_000): void {
+  beforeEach(() => waitPastHourBoundary(testDurationMs));
 }
 
 /** Waits for the next hour if it begins within `ms`. */
@@ -24,11 +24,11 @@ export async function waitPastHourBoundary(ms: number): Promise<void> {
  * The start of a past hour that's far from now, for daily schedules. Deliveries behave differently near the scheduled
  * time and an hour before it.
  */
-export function distantTime(): Date {
+export function distantPastTime(): Date {
   return new Date(Math.floor(Date.now() / HOUR_MS - 6) * HOUR_MS);
 }
 
-/** The UTC hour of `distantTime`. */
-export function distantHour(): number {
-  return distantTime().getUTCHours();
+/** The UTC hour of `distantPastTime`. */
+export function distantPastHour(): number {
+  return distantPastTime().getUTCHours();
 }

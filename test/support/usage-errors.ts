@@ -7,7 +7,7 @@ export function forbiddenFetch(): FaultyFetch {
   return faultyFetch(async () => new Response("{}", { status: 500 }));
 }
 
-const usageError = (pattern: RegExp) => ({
+const usageErrorMatcher = (pattern: RegExp) => ({
   name: "HoldfastError",
   code: "invalid-argument",
   message: expect.stringMatching(pattern),
@@ -15,21 +15,21 @@ const usageError = (pattern: RegExp) => ({
 
 /** Asserts that the call returns a promise that rejects with a usage error matching `pattern`. */
 export async function expectUsageRejection(
-  call: () => Promise<unknown>,
+  invalidCall: () => Promise<unknown>,
   pattern: RegExp,
   label = "",
 ): Promise<void> {
   let promise: Promise<unknown> | undefined;
   const invoke = () => {
-    promise = call();
+    promise = invalidCall();
   };
   expect.soft(invoke, `${label} threw synchronously instead of rejecting`).not.toThrow();
-  await expect.soft(promise, label).rejects.toMatchObject(usageError(pattern));
+  await expect.soft(promise, label).rejects.toMatchObject(usageErrorMatcher(pattern));
 }
 
 /** Asserts that the call synchronously throws a usage error matching `pattern`. */
-export function expectUsageThrow(call: () => unknown, pattern: RegExp): void {
-  expect.soft(call).toThrow(expect.objectContaining(usageError(pattern)));
+export function expectUsageThrow(invalidCall: () => unknown, pattern: RegExp): void {
+  expect.soft(invalidCall).toThrow(expect.objectContaining(usageErrorMatcher(pattern)));
 }
 
 /**

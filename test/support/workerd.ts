@@ -12,7 +12,7 @@ export interface WorkerdOptions {
   readonly name: string;
   /** ES modules by path. The first is the main module. */
   readonly modules: ReadonlyMap<string, string>;
-  readonly compatibility: Compatibility;
+  readonly compatibility: WorkerCompatibility;
   readonly env?: Readonly<Record<string, string>>;
   /** The inspector port, or 0 for any free port. Default: no inspector. */
   readonly inspectorPort?: number;
@@ -38,7 +38,7 @@ export interface WorkerdOptions {
 }
 
 /** The runtime version that a Worker was written for. */
-export interface Compatibility {
+export interface WorkerCompatibility {
   readonly compatibilityDate: string;
   readonly compatibilityFlags: string[];
 }
@@ -124,6 +124,6 @@ function toMiniflareWorker(options: WorkerdOptions) {
 }
 
 export function workerdVersion(): string {
-  const miniflare = createRequire(import.meta.url).resolve("miniflare");
-  return createRequire(miniflare)("workerd/package.json").version;
+  const miniflarePath = createRequire(import.meta.url).resolve("miniflare");
+  return createRequire(miniflarePath)("workerd/package.json").version;
 }

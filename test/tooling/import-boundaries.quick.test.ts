@@ -4,8 +4,8 @@ import { findViolations } from "../../scripts/boundaries/import-violations.ts";
 const ONCE = "sdk/once/run-or-replay.ts";
 
 it.each([
-  ["its own folder", 'import { peek } from "./records.ts";'],
-  ["a lower layer", 'import { keyCommands } from "./commands/key-commands.ts";'],
+  ["its own folder", 'import { peek } from "./peek-and-forget.ts";'],
+  ["a lower layer", 'import { keyCommands } from "./commands/key-record-commands.ts";'],
   ["a module that is a declared dependency", 'import { invalid } from "../core/errors.ts";'],
   ["a third-party library", 'import { Hono } from "hono";'],
 ])("a file may import from %s", (_, code) => {
@@ -34,7 +34,7 @@ it.each([
   [
     "a module's files other than those it is allowed to use",
     "sdk/cron/job/handle-delivery.ts",
-    "../../once/call.ts",
+    "../../once/run-or-replay.ts",
   ],
   ["its own package by package name", ONCE, "holdfast/cron"],
   ["a path that ends in .js instead of .ts", ONCE, "../cron/index.js"],

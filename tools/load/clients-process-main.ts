@@ -1,5 +1,5 @@
 import { createLocks, type Locks, restStore } from "../../packages/sdk/core/index.ts";
-import { type CountingClock, countingClock } from "../../packages/sdk/core/test-clock.ts";
+import { createTimerCountingClock, type TimerCountingClock } from "../../packages/sdk/core/test-clock.ts";
 import { serve } from "../../test/support/child-process-rpc.ts";
 import { HTTP_CYCLES, httpErrorCode } from "./http-lock-cycles.ts";
 import { type Quantiles, Timings } from "./latency-comparison.ts";
@@ -45,14 +45,14 @@ export interface Activity {
 }
 
 const { via, clients, rate, totalRate, url, token }: ClientsOptions = JSON.parse(process.argv[2] ?? "");
-const clocks: CountingClock[] = [];
+const clocks: TimerCountingClock[] = [];
 const holds: Hold[] = [];
 const taken: string[] = [];
 const timings = new Timings();
 const answers: Record<string, number> = {};
 
 function sdkClient(): Locks {
-  const clock = countingClock();
+  const clock = createTimerCountingClock();
   clocks.push(clock);
   return createLocks({
     store: restStore({ url, token, clock }),

@@ -1,4 +1,4 @@
-import { type DoctorDatabase, readResult } from "../../packages/cli/doctor/database-client.ts";
+import { type DoctorDatabase, unwrapReply } from "../../packages/cli/doctor/database-client.ts";
 
 /** Maximum concurrent deletions. */
 const CONCURRENCY = 20;
@@ -27,7 +27,7 @@ async function findKeys(
   for (let page = 0; page < MAX_PAGES; page++) {
     const reply = await database
       .ask(["SCAN", cursor, "MATCH", pattern, "COUNT", "1000"])
-      .then((response) => readResult(response) as [cursor: string, keys: string[]])
+      .then((response) => unwrapReply(response) as [cursor: string, keys: string[]])
       .catch(() => undefined);
     if (!reply) break;
     cursor = String(reply[0]);
@@ -45,7 +45,7 @@ async function deleteKeys(database: DoctorDatabase, keys: ReadonlySet<string>): 
   for (let offset = 0; offset < groups.length && failureCount < CONCURRENCY; offset += CONCURRENCY) {
     const batch = groups.slice(offset, offset + CONCURRENCY);
     const outcomes = await Promise.allSettled(
-      batch.map((group) => database.ask(["DEL", ...group]).then(readResult)),
+      batch.map((group) => database.ask(["DEL", ...group]).then(unwrapReply)),
     );
     failureCount += outcomes.filter(({ status }) => status === "rejected").length;
   }

@@ -22,7 +22,7 @@ const maxOpenFiles = inheritedFileLimit();
  * @throws Failure if the command doesn't exist or isn't executable. Without this check, the wrapper shell would print
  * its own error.
  */
-export function withInheritedSettings({ argv, shell }: ChildCommand): readonly string[] {
+export function buildCommandLine({ argv, shell }: ChildCommand): readonly string[] {
   const command = shell && process.platform !== "win32" ? [...chooseShell(), "-c", ...argv] : argv;
   const ignoredSignalNames = ignoredSignals()
     .map((signal) => signal.slice("SIG".length))
@@ -50,15 +50,15 @@ function chooseShell(): readonly string[] {
   return isBash ? [SHELL, "--norc"] : ["/bin/sh"];
 }
 
-function findCommand(file: string): string[] {
-  const folders = file.includes("/") ? [""] : (process.env.PATH ?? "").split(delimiter);
-  return folders.map((folder) => join(folder, file)).filter((path) => existsSync(path));
+function findCommand(executable: string): string[] {
+  const folders = executable.includes("/") ? [""] : (process.env.PATH ?? "").split(delimiter);
+  return folders.map((folder) => join(folder, executable)).filter((path) => existsSync(path));
 }
 
-function assertExecutable(file: string): void {
-  const paths = findCommand(file);
-  if (paths.length === 0) throw spawnFailure(file, "ENOENT");
-  if (!paths.some(isExecutable)) throw spawnFailure(file, "EACCES");
+function assertExecutable(executable: string): void {
+  const paths = findCommand(executable);
+  if (paths.length === 0) throw spawnFailure(executable, "ENOENT");
+  if (!paths.some(isExecutable)) throw spawnFailure(executable, "EACCES");
 }
 
 function isExecutable(path: string): boolean {
@@ -70,8 +70,8 @@ function isExecutable(path: string): boolean {
   }
 }
 
-export function spawnFailure(file: string, code: string | undefined): Failure {
-  const isMissing = code === "ENOENT";
-  const reason = isMissing ? "command not found" : `cannot be executed (${code})`;
-  return new Failure(isMissing ? EXIT.notFound : EXIT.cannotRun, `${JSON.stringify(file)}: ${reason}.`);
+export function spawnFailure(executable: string, errorCode: string | undefined): Failure {
+  const isMissing = errorCode === "ENOENT";
+  const reason = isMissing ? "command not found" : `cannot be executed (${errorCode})`;
+  return new Failure(isMissing ? EXIT.notFound : EXIT.cannotRun, `${JSON.stringify(executable)}: ${reason}.`);
 }

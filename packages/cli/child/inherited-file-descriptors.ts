@@ -16,7 +16,7 @@ export function inheritedDescriptors(): readonly number[] {
 
 function listOpenDescriptors<T>(
   folder: string,
-  describeTarget: (descriptor: number) => T,
+  inspectDescriptor: (descriptor: number) => T,
 ): { descriptor: number; target: T }[] {
   return readdirSync(folder)
     .map(Number)
@@ -24,7 +24,7 @@ function listOpenDescriptors<T>(
     .sort((a, b) => a - b)
     .flatMap((descriptor) => {
       try {
-        return [{ descriptor, target: describeTarget(descriptor) }];
+        return [{ descriptor, target: inspectDescriptor(descriptor) }];
       } catch {
         // `listOpenDescriptors` used this descriptor to read the directory, and it's already closed.
         return [];

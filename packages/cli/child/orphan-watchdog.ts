@@ -6,7 +6,7 @@ import { spawn } from "node:child_process";
  */
 export interface Watchdog {
   /** Sets the PID to terminate. A negative number means a process group. */
-  watch(target: number): void;
+  watch(pidOrGroupId: number): void;
   /** Stops watching without terminating anything. */
   dismiss(): void;
 }
@@ -60,10 +60,10 @@ const NOOP_WATCHDOG: Watchdog = { watch: () => {}, dismiss: () => {} };
  */
 export function startWatchdog(graceMs: number, envMarkers: Readonly<Record<string, string>>): Watchdog {
   if (process.platform === "win32") return NOOP_WATCHDOG;
-  const markerLines = ["HOLDFAST_NAME", "HOLDFAST_FENCE"].map((name) => `${name}=${envMarkers[name]}`);
+  const envAssignments = ["HOLDFAST_NAME", "HOLDFAST_FENCE"].map((name) => `${name}=${envMarkers[name]}`);
   const shell = spawn(
     "/bin/sh",
-    ["-c", WATCHDOG_SCRIPT, "holdfast-guard", String(Math.ceil(graceMs / 100)), ...markerLines],
+    ["-c", WATCHDOG_SCRIPT, "holdfast-guard", String(Math.ceil(graceMs / 100)), ...envAssignments],
     {
       stdio: ["pipe", "ignore", "ignore"],
       cwd: "/",
@@ -78,7 +78,7 @@ export function startWatchdog(graceMs: number, envMarkers: Readonly<Record<strin
   shell.on("error", () => {});
   shell.stdin.on("error", () => {});
   return {
-    watch: (target) => void shell.stdin.write(`${target}\n`),
+    watch: (pidOrGroupId) => void shell.stdin.write(`${pidOrGroupId}\n`),
     dismiss: () => void shell.kill("SIGKILL"),
   };
 }

@@ -7,13 +7,13 @@ import { readdirSync, readFileSync } from "node:fs";
  */
 export type ProcessScope = "all" | "group";
 
-export interface TreeProcess {
+export interface TrackedProcess {
   readonly pid: number;
   /** Process group ID. */
   readonly group: number;
 }
 
-interface ProcessInfo extends TreeProcess {
+interface ProcessInfo extends TrackedProcess {
   readonly parentPid: number;
   /** Distinguishes processes that reuse a PID. */
   readonly startedAt: string;
@@ -29,7 +29,7 @@ interface ProcessInfo extends TreeProcess {
 export function trackProcessTree(
   pid: number,
   envMarkers: Readonly<Record<string, string>>,
-): (scope: ProcessScope) => readonly TreeProcess[] {
+): (scope: ProcessScope) => readonly TrackedProcess[] {
   const startTimeByPid = new Map<number, string>();
   const isTrackedProcess = (proc: ProcessInfo) =>
     startTimeByPid.has(proc.pid)
@@ -57,7 +57,7 @@ function listProcesses(envMarkers: Readonly<Record<string, string>>): ProcessInf
 }
 
 function listFromProc(envMarkers: Readonly<Record<string, string>>): ProcessInfo[] {
-  const markerLines = Object.entries(envMarkers).map(([name, value]) => `\0${name}=${value}\0`);
+  const envAssignments = Object.entries(envMarkers).map(([name, value]) => `\0${name}=${value}\0`);
   return readdirSync("/proc")
     .filter((name) => /^\d+$/.test(name))
     .map(Number)
@@ -66,11 +66,11 @@ function listFromProc(envMarkers: Readonly<Record<string, string>>): ProcessInfo
       try {
         const stat = readFileSync(`/proc/${pid}/stat`, "latin1");
         // The second field is the parenthesized program name, which can contain spaces and parentheses.
-        const [state = "", parentPid, group, ...laterFields] = stat
+        const [processState = "", parentPid, group, ...laterFields] = stat
           .slice(stat.lastIndexOf(")") + 2)
           .split(" ");
         const startedAt = laterFields[16] ?? "";
-        return "ZX".includes(state)
+        return "ZX".includes(processState)
           ? []
           : [
               {
@@ -78,7 +78,7 @@ function listFromProc(envMarkers: Readonly<Record<string, string>>): ProcessInfo
                 parentPid: Number(parentPid),
                 group: Number(group),
                 startedAt,
-                hasEnvMarkers: matchesEnvMarkers(pid, markerLines),
+                hasEnvMarkers: matchesEnvMarkers(pid, envAssignments),
               },
             ];
       } catch {
@@ -88,11 +88,11 @@ function listFromProc(envMarkers: Readonly<Record<string, string>>): ProcessInfo
     });
 }
 
-function matchesEnvMarkers(pid: number, markerLines: readonly string[]): boolean {
-  if (markerLines.length === 0) return false;
+function matchesEnvMarkers(pid: number, envAssignments: readonly string[]): boolean {
+  if (envAssignments.length === 0) return false;
   try {
     const environment = `\0${readFileSync(`/proc/${pid}/environ`, "utf8")}`;
-    return markerLines.every((line) => environment.includes(line));
+    return envAssignments.every((line) => environment.includes(line));
   } catch {
     // The process belongs to another user.
     return false;
@@ -102,9 +102,9 @@ function matchesEnvMarkers(pid: number, markerLines: readonly string[]): boolean
 function listFromPs(): ProcessInfo[] {
   const psOutput = execFileSync("ps", ["-A", "-o", "pid=,ppid=,pgid=,stat=,lstart="], { encoding: "utf8" });
   return psOutput.split("\n").flatMap((line) => {
-    const [, pid, parentPid, group, state = "", startedAt = ""] =
+    const [, pid, parentPid, group, processState = "", startedAt = ""] =
       /^\s*(\d+)\s+(\d+)\s+(\d+)\s+(\S+)\s+(.*)$/.exec(line) ?? [];
-    if (pid === undefined || state.startsWith("Z")) return [];
+    if (pid === undefined || processState.startsWith("Z")) return [];
     return [
       {
         pid: Number(pid),

@@ -1,9 +1,9 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { isatty } from "node:tty";
 import { EXIT, exitCodeOfSignal } from "../failures-and-exit-codes.ts";
-import { type ChildCommand, spawnFailure, withInheritedSettings } from "./build-command-line.ts";
+import { buildCommandLine, type ChildCommand, spawnFailure } from "./build-command-line.ts";
 import { inheritedDescriptors } from "./inherited-file-descriptors.ts";
-import { type ProcessScope, type TreeProcess, trackProcessTree } from "./process-tree.ts";
+import { type ProcessScope, type TrackedProcess, trackProcessTree } from "./process-tree.ts";
 
 interface ChildExit {
   /** The command's exit code, or 128 + n if signal n killed it. */
@@ -19,7 +19,7 @@ export interface RunningChild {
   /** Sends a signal to the command, or to its whole process group. */
   send(signal: NodeJS.Signals): void;
   /** Lists the command's running processes, including those outside its group. */
-  listProcesses(scope: ProcessScope): readonly TreeProcess[];
+  listProcesses(scope: ProcessScope): readonly TrackedProcess[];
 }
 
 /** The descriptors that were open before Node opened its own. */
@@ -34,17 +34,17 @@ export function isAttachedToTerminal(): boolean {
 }
 
 /**
- * @param onKillTarget - Receives the target for `kill`. It's called without waiting for the `spawn` event, because the
+ * @param onPidOrGroupId - Receives the target for `kill`. It's called without waiting for the `spawn` event, because the
  * command may already be running by then.
  * @throws Failure with exit code 127 if the command doesn't exist, or 126 if it can't be run.
  */
 export async function startChild(
   command: ChildCommand,
-  onKillTarget: (target: number) => void,
+  onPidOrGroupId: (pidOrGroupId: number) => void,
 ): Promise<RunningChild> {
-  const [file = "", ...args] = withInheritedSettings(command);
+  const [executable = "", ...args] = buildCommandLine(command);
   const hasOwnGroup = process.platform !== "win32" && !isAttachedToTerminal();
-  const child = spawn(file, args, {
+  const child = spawn(executable, args, {
     stdio: buildStdio(),
     detached: hasOwnGroup,
     shell: command.shell && process.platform === "win32",
@@ -52,9 +52,9 @@ export async function startChild(
   });
   const { pid = 0 } = child;
   const target = hasOwnGroup ? -pid : pid;
-  if (pid > 0) onKillTarget(target);
+  if (pid > 0) onPidOrGroupId(target);
   const ended = waitForExit(child);
-  await waitForSpawn(child, file);
+  await waitForSpawn(child, executable);
   return {
     target,
     ended,
@@ -69,9 +69,9 @@ export async function startChild(
 }
 
 /** Signals a process, or a process group if `target` is negative. */
-export function sendSignal(target: number, signal: NodeJS.Signals): void {
+export function sendSignal(pidOrGroupId: number, signal: NodeJS.Signals): void {
   try {
-    process.kill(target, signal);
+    process.kill(pidOrGroupId, signal);
   } catch {
     // The process has exited or belongs to another user.
   }
@@ -93,9 +93,9 @@ function waitForExit(child: ChildProcess): Promise<ChildExit> {
   });
 }
 
-function waitForSpawn(child: ChildProcess, file: string): Promise<void> {
+function waitForSpawn(child: ChildProcess, executable: string): Promise<void> {
   return new Promise((resolve, reject) => {
     child.once("spawn", resolve);
-    child.on("error", ({ code }: NodeJS.ErrnoException) => reject(spawnFailure(file, code)));
+    child.on("error", ({ code }: NodeJS.ErrnoException) => reject(spawnFailure(executable, code)));
   });
 }

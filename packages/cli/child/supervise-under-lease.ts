@@ -23,7 +23,7 @@ export interface CommandResult {
 /** How often to check for processes that are still running after the command exits. */
 const POLL_INTERVAL_MS = 50;
 const MAX_KILL_ATTEMPTS = 20;
-const MAX_EARLY_STOP_MS = 250;
+const MAX_STOP_MARGIN_MS = 250;
 
 /**
  * Runs the command while the lease is held. Sends SIGTERM as soon as the lease is lost or has only `graceMs` left,
@@ -33,23 +33,23 @@ const MAX_EARLY_STOP_MS = 250;
  * @param lostMessage - Describes the loss in the error message.
  * @throws Failure if the command can't start, or if it was stopped because the lease was lost or about to be lost.
  * @throws LockLostError if the lease was lost before the command started.
- * @throws the abort reason if `signals.waiting` was aborted before the command started.
+ * @throws the abort reason if `signalListener.waiting` was aborted before the command started.
  * @throws Signalled if SIGINT killed the command.
  */
-export async function supervise(
+export async function superviseCommand(
   command: ChildCommand,
   heldLease: HeldLease,
   graceMs: number,
-  signals: SignalListener,
+  signalListener: SignalListener,
   lostMessage: string,
 ): Promise<CommandResult> {
   // Extend a short lease now. A legacy lock service grants a waiter only a short lease until its first renewal.
   if (heldLease.lease.remainingMs() <= 2 * graceMs) await heldLease.lease.extend();
-  signals.waiting.throwIfAborted();
+  signalListener.waiting.throwIfAborted();
   const watchdog = startWatchdog(graceMs, command.env);
   try {
     const child = await startChild(command, watchdog.watch);
-    using signalForwarder = forwardSignals(child, signals, graceMs);
+    using signalForwarder = forwardSignals(child, signalListener, graceMs);
     const lossWatcher = watchLeaseLoss(child, heldLease, graceMs);
     const { exitCode, signal } = await child.ended;
     lossWatcher.stop();
@@ -69,13 +69,13 @@ export async function supervise(
 }
 
 /** Without a terminal, a second Ctrl-C kills the command. */
-function forwardSignals(child: RunningChild, signals: SignalListener, graceMs: number) {
-  const sharesTerminal = isAttachedToTerminal();
+function forwardSignals(child: RunningChild, signalListener: SignalListener, graceMs: number) {
+  const isSharingTerminal = isAttachedToTerminal();
   let endRequested = false;
   let interruptKeyPressedAt = Number.NEGATIVE_INFINITY;
-  const handlerRegistration = signals.takeOver((signal, isTermination) => {
+  const handlerRegistration = signalListener.takeOver((signal, isTermination) => {
     // The terminal sends these to the whole foreground group, so the command already received them.
-    if (sharesTerminal && (signal === "SIGINT" || signal === "SIGQUIT")) {
+    if (isSharingTerminal && (signal === "SIGINT" || signal === "SIGQUIT")) {
       interruptKeyPressedAt = performance.now();
     } else if (isTermination) {
       signalAllProcesses(child, signal === "SIGINT" && endRequested ? "SIGKILL" : signal, "group");
@@ -94,7 +94,7 @@ function forwardSignals(child: RunningChild, signals: SignalListener, graceMs: n
 
 function watchLeaseLoss(child: RunningChild, heldLease: HeldLease, graceMs: number) {
   // Stop the command slightly early, because timers and process exits are delayed on a busy machine.
-  const earlyStopMs = Math.min(graceMs / 10, MAX_EARLY_STOP_MS);
+  const stopMarginMs = Math.min(graceMs / 10, MAX_STOP_MARGIN_MS);
   let killAt: number | undefined;
   let timer: NodeJS.Timeout | undefined;
   const onLeaseLost = () => {
@@ -112,7 +112,7 @@ function watchLeaseLoss(child: RunningChild, heldLease: HeldLease, graceMs: numb
   };
   // Each renewal extends the lease, so check the remaining time again.
   const checkLease = () => {
-    const remainingMs = heldLease.lease.remainingMs() - graceMs - earlyStopMs;
+    const remainingMs = heldLease.lease.remainingMs() - graceMs - stopMarginMs;
     if (remainingMs <= 0) onLeaseLost();
     else timer = setTimeout(checkLease, remainingMs);
   };

@@ -8,7 +8,7 @@ import { type BreakOptions, forgetOnceKey, forgetRequest } from "./forget.ts";
 import { findOnceKeys } from "./inspect.ts";
 import { confirm } from "./terminal-prompts.ts";
 
-interface ForgetTargets {
+interface ForgetKeyOptions {
   readonly forget?: string;
   readonly forgetRequest?: string;
 }
@@ -46,9 +46,9 @@ export function breakCommand(parent: Command): void {
     .option("--json", "output as JSON")
     .addHelpText("after", EXAMPLES);
   addConnectionOptions(command).action(
-    async (name: string | undefined, options: BreakOptions & ForgetTargets) => {
+    async (name: string | undefined, options: BreakOptions & ForgetKeyOptions) => {
       const { reason, yes, forget: key, forgetRequest: requestKey } = options;
-      if ([name, key, requestKey].filter((target) => target !== undefined).length !== 1)
+      if ([name, key, requestKey].filter((lockOrKey) => lockOrKey !== undefined).length !== 1)
         throw usageError(
           "break requires exactly one of: a lock name, --forget <key>, or --forget-request <key>.",
         );

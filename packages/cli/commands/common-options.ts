@@ -17,12 +17,16 @@ export function addConnectionOptions(command: Command): Command {
     .option("--namespace <name>", "lock namespace (default: $HOLDFAST_NAMESPACE, or holdfast if unset)");
 }
 
-export function readCommand({ command }: CliContext, shell: boolean, example: string): readonly string[] {
+export function readChildCommand(
+  { command }: CliContext,
+  useShell: boolean,
+  usageExample: string,
+): readonly string[] {
   const powerShellHint =
     process.platform === "win32" ? ". PowerShell removes -- unless it is quoted: '--'" : "";
   if (command === undefined || command.length === 0 || command[0] === "")
-    throw usageError(`Put the command to run after --, for example: ${example}${powerShellHint}`);
-  if (shell && command.length > 1)
+    throw usageError(`Put the command to run after --, for example: ${usageExample}${powerShellHint}`);
+  if (useShell && command.length > 1)
     throw usageError(
       "--shell takes a single argument. Quote the whole command, for example: -- 'make && make install'",
     );
@@ -55,8 +59,8 @@ export function durationOption(
   return Object.assign(option, { attributeName: () => attributeName });
 }
 
-export function choiceOption(flags: string, description: string, values: readonly string[]): Option {
-  return new Option(flags, description).choices(values).default(values[0]);
+export function choiceOption(flags: string, description: string, choices: readonly string[]): Option {
+  return new Option(flags, description).choices(choices).default(choices[0]);
 }
 
 export function integerParser(min: number, max: number): (text: string) => number {

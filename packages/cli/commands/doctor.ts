@@ -7,7 +7,7 @@ import {
   evictionCheck,
 } from "../doctor/checks/connection-clock-and-eviction.ts";
 import {
-  duplicateIsFirstCheck,
+  isFirstDuplicateCheck,
   jobDuplicateCheck,
   onceDuplicateCheck,
 } from "../doctor/checks/duplicate-suppression.ts";
@@ -17,15 +17,15 @@ import { hashSlotsCheck, replicasCheck } from "../doctor/checks/replicas-and-has
 import {
   commandsCheck,
   keyLockingCheck,
-  listCheck,
+  lockListingCheck,
   scriptsCheck,
   sha1Check,
 } from "../doctor/checks/required-commands.ts";
 import { scriptErrorsCheck } from "../doctor/checks/script-errors.ts";
 import { scriptMemoryCheck } from "../doctor/checks/script-memory.ts";
-import { requestSizeCheck, scriptLimitCheck } from "../doctor/checks/size-and-time-limits.ts";
-import { readRegionsCheck } from "../doctor/checks/stale-replica-reads.ts";
-import { channelsCheck, wakeUpsCheck } from "../doctor/checks/waiter-notifications.ts";
+import { requestSizeCheck, scriptTimeLimitCheck } from "../doctor/checks/size-and-time-limits.ts";
+import { staleReadsCheck } from "../doctor/checks/stale-replica-reads.ts";
+import { notificationsCheck, publishPermissionCheck } from "../doctor/checks/waiter-notifications.ts";
 import type { Check } from "../doctor/checks-and-findings.ts";
 import { createReport, formatReport } from "../doctor/report.ts";
 import { runChecks } from "../doctor/run-checks.ts";
@@ -42,22 +42,22 @@ const CHECKS: readonly Check[] = [
   scriptErrorsCheck,
   keyTtlsCheck,
   sha1Check,
-  channelsCheck,
+  publishPermissionCheck,
   keyLockingCheck,
   hashSlotsCheck,
   evictionCheck,
   replicasCheck,
-  readRegionsCheck,
+  staleReadsCheck,
   clockCheck,
-  listCheck,
+  lockListingCheck,
   requestSizeCheck,
   scriptMemoryCheck,
-  scriptLimitCheck,
-  wakeUpsCheck,
+  scriptTimeLimitCheck,
+  notificationsCheck,
   handoverCheck,
   onceDuplicateCheck,
   jobDuplicateCheck,
-  duplicateIsFirstCheck,
+  isFirstDuplicateCheck,
   costCheck,
 ];
 
@@ -91,13 +91,13 @@ export function doctorCommand(parent: Command, cli: CliContext): void {
     const { connection, scriptLimit = false, json } = options;
     const env = loadEnvironment(connection);
     const namespace = options.namespace || env.HOLDFAST_NAMESPACE || "holdfast";
-    using signals = listenToSignals();
+    using signalListener = listenToSignals();
     const database = await openDatabase(env);
     try {
       const results = await runChecks(database, CHECKS, {
         namespace,
         scriptLimit,
-        signal: signals.waiting,
+        signal: signalListener.waiting,
       });
       const report = createReport(database, results, cli.version);
       print(json ? JSON.stringify(report, undefined, 2) : formatReport(report));

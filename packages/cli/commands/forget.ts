@@ -25,10 +25,10 @@ export interface BreakOptions extends ConnectOptions {
 export async function forgetOnceKey(key: string, options: BreakOptions): Promise<void> {
   if (!hasValidKeyLength(key))
     throw usageError(`A once() key must be 1 to ${TASK_LIMITS.keyLength} characters.`);
-  const state = await withConnection(options, ({ once }) => confirmAndForget(once, key, options));
-  if (state === "free" && keyFromLockName(key) !== undefined)
+  const forgetResult = await withConnection(options, ({ once }) => confirmAndForget(once, key, options));
+  if (forgetResult === "free" && keyFromLockName(key) !== undefined)
     printMessage('Omit the "once:" prefix unless your application includes it in the key.');
-  reportResult(key, state, options);
+  reportResult(key, forgetResult, options);
 }
 
 export async function forgetRequest(requestKey: string, options: BreakOptions): Promise<void> {

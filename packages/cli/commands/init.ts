@@ -4,7 +4,7 @@ import { dirname } from "node:path";
 import type { Command } from "commander";
 import { EXIT, Failure } from "../failures-and-exit-codes.ts";
 import { print } from "../output/terminal-text.ts";
-import { planWorkerProject } from "../scaffold-worker-project.ts";
+import { buildWorkerFiles } from "../scaffold-worker-project.ts";
 
 const HELP_TEXT = `
 Run this command in a directory where the holdfast package is installed. It adds entries to package.json and
@@ -26,7 +26,7 @@ export function initCommand(parent: Command): void {
     .option("--no-install", "skip installing wrangler and the Worker's dependencies")
     .addHelpText("after", HELP_TEXT)
     .action(({ install }: { install: boolean }) => {
-      for (const [path, text] of planWorkerProject(process.cwd())) {
+      for (const [path, text] of buildWorkerFiles(process.cwd())) {
         mkdirSync(dirname(path), { recursive: true });
         writeFileSync(path, text, path === ".dev.vars" ? { mode: 0o600 } : {});
         print(`wrote ${path}`);

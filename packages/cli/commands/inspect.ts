@@ -1,7 +1,7 @@
 import { HoldfastError, type Inspection } from "@holdfast/sdk";
 import { taskLock } from "@holdfast/sdk/cron";
 import {
-  candidateKeys,
+  candidateOnceKeys,
   type ExplainedKey,
   hasValidKeyLength,
   keyFromLockName,
@@ -58,8 +58,8 @@ function showRequest(once: OnceKeys, keys: readonly string[], options: InspectOp
   return printOrWatch(
     options,
     () => once.inspect(keys, { withResult: options.result ?? false }),
-    (reports) => ({ once: reports.map(onceKeyToJson) }),
-    (reports) => reports.map(formatOnceKey).join("\n\n") || REQUEST_NOT_STORED_MESSAGE,
+    (onceKeyReports) => ({ once: onceKeyReports.map(onceKeyToJson) }),
+    (onceKeyReports) => onceKeyReports.map(formatOnceKey).join("\n\n") || REQUEST_NOT_STORED_MESSAGE,
   );
 }
 
@@ -109,9 +109,9 @@ async function showLockOrKey(
  * If there's a `once` key, the lock is shown only if it's held or has waiters. Showing the lock as "free" would suggest
  * that the next call will run.
  */
-function formatInspection(lock: Inspection, reports: readonly ExplainedKey[]): string {
-  const showsLock = reports.length === 0 || lock.held || lock.waiting > 0;
-  return [...reports.map(formatOnceKey), ...(showsLock ? [formatLock(lock)] : [])].join("\n\n");
+function formatInspection(lock: Inspection, onceKeyReports: readonly ExplainedKey[]): string {
+  const shouldShowLock = onceKeyReports.length === 0 || lock.held || lock.waiting > 0;
+  return [...onceKeyReports.map(formatOnceKey), ...(shouldShowLock ? [formatLock(lock)] : [])].join("\n\n");
 }
 
 /** Looks up the `once` keys that `name` could refer to, skipping any that the API key can't read. */
@@ -121,7 +121,7 @@ export async function findOnceKeys(
   withResult = false,
 ): Promise<ExplainedKey[]> {
   const readableKeys: string[] = [];
-  for (const key of candidateKeys(name))
+  for (const key of candidateOnceKeys(name))
     if (await once.canRead(taskLock({ once: key }))) readableKeys.push(key);
   return once.inspect(readableKeys, { withResult });
 }

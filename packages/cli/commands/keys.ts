@@ -2,7 +2,7 @@ import { SCOPES } from "@holdfast/service/internal";
 import type { KeyInfo } from "@holdfast/service/protocol";
 import { type Command, InvalidArgumentError } from "commander";
 import { usageError } from "../failures-and-exit-codes.ts";
-import { type ServiceOptions, serviceApi } from "../lock-service-api.ts";
+import { createServiceCaller, type ServiceOptions } from "../lock-service-api.ts";
 import { escapeUnprintable, formatTimestamp, print, printMessage } from "../output/terminal-text.ts";
 import { durationOption, parseDurationArg } from "./common-options.ts";
 
@@ -29,12 +29,12 @@ Examples:
 `;
 
 export function keysCommand(parent: Command): void {
-  const keysGroup = parent
+  const keysParentCommand = parent
     .command("keys")
     .description("create, list, and revoke a lock service's API keys")
     .addHelpText("after", HELP_TEXT);
   const addSubcommand = (name: string, description: string) =>
-    keysGroup
+    keysParentCommand
       .command(name)
       .description(description)
       .option("--tenant <name>", "tenant that owns the keys (default: your API key's tenant)")
@@ -68,7 +68,7 @@ export function keysCommand(parent: Command): void {
 
 async function createKey(options: CreateKeyOptions): Promise<void> {
   const { label, scope, prefix, maxTtlMs, rate, expiresInMs } = options;
-  const createdKey = await serviceApi(options)<KeyInfo & { key: string }>("POST", "v1/keys", {
+  const createdKey = await createServiceCaller(options)<KeyInfo & { key: string }>("POST", "v1/keys", {
     label,
     scopes: scope,
     prefixes: prefix,
@@ -83,7 +83,7 @@ async function createKey(options: CreateKeyOptions): Promise<void> {
 }
 
 async function listKeys(options: KeysOptions): Promise<void> {
-  const callService = serviceApi(options);
+  const callService = createServiceCaller(options);
   const keys: KeyInfo[] = [];
   let cursor: string | undefined;
   do {
@@ -103,7 +103,7 @@ async function revokeKey(id: string, options: KeysOptions): Promise<void> {
     throw usageError(
       "A key ID must be the 12 letters and digits after hf_ in the key. Run holdfast keys list to see IDs.",
     );
-  await serviceApi(options)("DELETE", `v1/keys/${id}`);
+  await createServiceCaller(options)("DELETE", `v1/keys/${id}`);
   if (options.json) print(JSON.stringify({ id, revoked: true }, undefined, 2));
   else
     printMessage(`${id} is revoked. Servers that cached the key may accept it for up to 30 s (keyCacheMs).`);
@@ -122,14 +122,14 @@ function formatKeyInfo({ id, label, tenant, scopes, prefixes, maxTtlMs, expiresA
   return escapeUnprintable(fieldTexts.filter((part) => part !== false).join("  "));
 }
 
-function appendUnique(value: string, previous: readonly string[] = []): readonly string[] {
-  return previous.includes(value) ? previous : [...previous, value];
+function appendUnique(value: string, previousValues: readonly string[] = []): readonly string[] {
+  return previousValues.includes(value) ? previousValues : [...previousValues, value];
 }
 
-function addScope(value: string, previous?: readonly string[]): readonly string[] {
-  if (!SCOPES.some((scope) => scope === value))
+function addScope(scopeArg: string, previousValues?: readonly string[]): readonly string[] {
+  if (!SCOPES.some((scope) => scope === scopeArg))
     throw new InvalidArgumentError(`Valid scopes: ${SCOPES.join(", ")}.`);
-  return appendUnique(value, previous);
+  return appendUnique(scopeArg, previousValues);
 }
 
 /** Parses `600/1m`, or `600/m`. */

@@ -4,7 +4,7 @@ import { type Json, type Lease, type Locks, LockTimeoutError, type Semaphore } f
 import { MIN_TTL_MS } from "@holdfast/sdk/internal";
 import type { Command } from "commander";
 import { listenToSignals } from "../child/signal-listener.ts";
-import { supervise } from "../child/supervise-under-lease.ts";
+import { superviseCommand } from "../child/supervise-under-lease.ts";
 import { type ConnectOptions, withConnection } from "../connect.ts";
 import { EXIT, Failure, usageError } from "../failures-and-exit-codes.ts";
 import { formatDuration, printMessage } from "../output/terminal-text.ts";
@@ -15,16 +15,16 @@ import {
   durationOption,
   integerParser,
   parseDurationArg,
-  readCommand,
+  readChildCommand,
 } from "./common-options.ts";
 
-export interface HoldOptions extends ConnectOptions {
+export interface LeaseOptions extends ConnectOptions {
   readonly ttlMs: number;
   readonly graceMs?: number;
   readonly shell?: boolean;
 }
 
-interface LockOptions extends HoldOptions {
+interface LockOptions extends LeaseOptions {
   readonly kind: "mutex" | "read" | "write" | "semaphore";
   readonly permits?: number;
   /** `false` for `--no-wait`. */
@@ -78,7 +78,7 @@ export function lockCommand(parent: Command, cli: CliContext): void {
     .addHelpText("after", EXAMPLES);
   // Wait forever by default. Without this line, defining `--no-wait` would make the default `true`.
   command.setOptionValueWithSource("wait", Number.POSITIVE_INFINITY, "default");
-  addHoldOptions(command, "lock").action(async (name: string, options: LockOptions) => {
+  addLeaseOptions(command, "lock").action(async (name: string, options: LockOptions) => {
     // A lease can't outlast `--max-hold`, so shorten the default TTL to fit.
     const ttlCapMs = command.getOptionValueSource("ttlMs") === "default" ? options.maxHoldMs : undefined;
     const ttlMs = Math.min(options.ttlMs, Math.max(ttlCapMs ?? options.ttlMs, MIN_TTL_MS));
@@ -90,7 +90,7 @@ function parseWait(text: string): number {
   return text === "forever" ? Number.POSITIVE_INFINITY : parseDurationArg(text);
 }
 
-export function addHoldOptions(command: Command, blockedSubject: string): Command {
+export function addLeaseOptions(command: Command, helpTextNoun: string): Command {
   const graceHelp = "time between SIGTERM and SIGKILL (default: a third of --ttl, up to 8s)";
   return addConnectionOptions(
     command
@@ -98,7 +98,7 @@ export function addHoldOptions(command: Command, blockedSubject: string): Comman
         durationOption(
           "--ttl <duration>",
           "ttlMs",
-          `how long the ${blockedSubject} stays blocked after a crash`,
+          `how long the ${helpTextNoun} stays blocked after a crash`,
           "30s",
         ),
       )
@@ -112,13 +112,13 @@ export function addHoldOptions(command: Command, blockedSubject: string): Comman
 
 async function runUnderLock(name: string, options: LockOptions, cli: CliContext): Promise<number> {
   const { shell = false } = options;
-  const argv = readCommand(cli, shell, `holdfast lock ${JSON.stringify(name)} -- make`);
+  const argv = readChildCommand(cli, shell, `holdfast lock ${JSON.stringify(name)} -- make`);
   const graceMs = chooseGraceMs(options);
-  using signals = listenToSignals();
+  using signalListener = listenToSignals();
   return await withConnection(
     options,
     async ({ locks }) => {
-      const lease = await acquireLock(locks, name, options, argv, signals.waiting);
+      const lease = await acquireLock(locks, name, options, argv, signalListener.waiting);
       try {
         const env = {
           HOLDFAST_NAME: name,
@@ -126,11 +126,11 @@ async function runUnderLock(name: string, options: LockOptions, cli: CliContext)
           HOLDFAST_FENCE: String(lease.fence),
         };
         const heldLease = { lease, signal: lease.signal };
-        const result = await supervise(
+        const result = await superviseCommand(
           { argv, shell, env },
           heldLease,
           graceMs,
-          signals,
+          signalListener,
           "the lock was lost",
         );
         return result.exitCode;
@@ -138,7 +138,7 @@ async function runUnderLock(name: string, options: LockOptions, cli: CliContext)
         await releaseOrWarn(lease);
       }
     },
-    signals.waiting,
+    signalListener.waiting,
   );
 }
 
@@ -150,7 +150,7 @@ const MAX_GRACE_MS = 8000;
  * lease expires, so a longer grace period means an earlier SIGTERM. Without the limit, a single late renewal could stop
  * the command.
  */
-export function chooseGraceMs({ ttlMs, graceMs }: HoldOptions): number {
+export function chooseGraceMs({ ttlMs, graceMs }: LeaseOptions): number {
   if (graceMs !== undefined && graceMs > ttlMs / 2)
     throw usageError(
       `--grace must be at most ${formatDuration(ttlMs / 2)} (half of --ttl) so that the command exits before the lock expires.`,
@@ -188,9 +188,9 @@ async function acquireLock(
   signal: AbortSignal,
 ): Promise<Lease> {
   const { ttlMs, maxHoldMs = MAX_HOLD_MS, conflictExitCode } = options;
-  const lock = chooseLock(locks, name, options);
+  const lock = createLockOfKind(locks, name, options);
   const acquireWithin = (waitMs: number) =>
-    lock.acquire({ ttlMs, renew: { maxHoldMs }, signal, waitMs, metadata: processMetadata(argv) });
+    lock.acquire({ ttlMs, renew: { maxHoldMs }, signal, waitMs, metadata: buildProcessMetadata(argv) });
   const waitMs = options.wait === false ? 0 : options.wait;
   try {
     if (waitMs === 0 || waitMs > SHORT_WAIT_MS) return await acquireWithin(waitMs);
@@ -206,7 +206,11 @@ async function acquireLock(
   }
 }
 
-function chooseLock(locks: Locks, name: string, { kind, permits }: LockOptions): Pick<Semaphore, "acquire"> {
+function createLockOfKind(
+  locks: Locks,
+  name: string,
+  { kind, permits }: LockOptions,
+): Pick<Semaphore, "acquire"> {
   if ((kind === "semaphore") !== (permits !== undefined))
     throw usageError("--kind semaphore and --permits must be used together.");
   if (kind === "mutex") return { acquire: (options) => locks.acquire(name, options) };
@@ -216,7 +220,7 @@ function chooseLock(locks: Locks, name: string, { kind, permits }: LockOptions):
 }
 
 /** The metadata that `inspect` shows. It omits the command's arguments, which may contain secrets. */
-export function processMetadata(argv: readonly string[]): Json {
+export function buildProcessMetadata(argv: readonly string[]): Json {
   const [program = ""] = (argv[0] ?? "").split(/\s/);
   return { host: hostname(), pid: process.pid, command: basename(program).slice(0, 100) };
 }

@@ -3,7 +3,7 @@ import { type Cron, createCronOver, type JobStatus, type RunRecord } from "@hold
 import { MAX_TIMER_MS } from "@holdfast/sdk/internal";
 import { type Command, InvalidArgumentError } from "commander";
 import { type ConnectOptions, withConnection } from "../connect.ts";
-import { type LockList, scanLocks, watchLocks } from "../list-locks.ts";
+import { type LockList, listLocksForWatch, scanLocks } from "../list-locks.ts";
 import { formatJobs, formatRuns, jobToJson, runToJson } from "../output/jobs.ts";
 import { formatLocks, lockToJson } from "../output/locks.ts";
 import { print } from "../output/terminal-text.ts";
@@ -31,7 +31,7 @@ export function lsCommand(parent: Command): void {
     .option("--prefix <prefix>", "only list locks whose names start with this prefix", "")
     .addHelpText("after", LS_EXAMPLES);
   addOutputOptions(command).action(async (options: OutputOptions & { readonly prefix: string }) => {
-    const listLocks = options.watch === undefined ? scanLocks : watchLocks;
+    const listLocks = options.watch === undefined ? scanLocks : listLocksForWatch;
     const toJson = ({ locks, note }: LockList) => ({ locks: locks.map(lockToJson), note });
     const toText = ({ locks, note }: LockList) => formatLocks(locks) + (note ? `\n\n${note}` : "");
     await withConnection(options, ({ locks }) =>
@@ -96,9 +96,10 @@ export function addOutputOptions(command: Command): Command {
 }
 
 function parseWatchInterval(text: string): number {
-  const ms = parseDurationArg(text);
-  if (ms < 100 || ms > MAX_TIMER_MS) throw new InvalidArgumentError("Must be between 100ms and 24d.");
-  return ms;
+  const intervalMs = parseDurationArg(text);
+  if (intervalMs < 100 || intervalMs > MAX_TIMER_MS)
+    throw new InvalidArgumentError("Must be between 100ms and 24d.");
+  return intervalMs;
 }
 
 /**
@@ -111,15 +112,15 @@ export async function printOrWatch<T>(
   asJson: (result: T) => object,
   asText: (result: T) => string,
 ): Promise<void> {
-  const isSinglePrint = watch === undefined;
+  const shouldPrintOnce = watch === undefined;
   for (;;) {
     const result = await readResult();
-    if (json) print(JSON.stringify(asJson(result), undefined, isSinglePrint ? 2 : 0));
+    if (json) print(JSON.stringify(asJson(result), undefined, shouldPrintOnce ? 2 : 0));
     else
       print(
-        isSinglePrint ? asText(result) : `${process.stdout.isTTY ? CLEAR_SCREEN : ""}${asText(result)}\n`,
+        shouldPrintOnce ? asText(result) : `${process.stdout.isTTY ? CLEAR_SCREEN : ""}${asText(result)}\n`,
       );
-    if (isSinglePrint) return;
+    if (shouldPrintOnce) return;
     await sleep(watch === true ? DEFAULT_WATCH_INTERVAL_MS : watch);
   }
 }

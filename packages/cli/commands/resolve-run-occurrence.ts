@@ -24,11 +24,11 @@ export function isOnGitHub(): boolean {
   return process.env.GITHUB_ACTIONS === "true";
 }
 
-export function describeTrigger(flags: OccurrenceFlags): RunTrigger {
+export function resolveRunTrigger(flags: OccurrenceFlags): RunTrigger {
   // On GitHub, treat `--schedule` as `--fired-by`. All of a workflow's cron entries run the same steps, so the flag can
   // only mean the entry that triggered this run.
-  const scheduleIsTrigger = isOnGitHub() && flags.occurrence === undefined;
-  const firedBy = flags.firedBy ?? (scheduleIsTrigger ? flags.schedule : undefined);
+  const useScheduleAsFiredBy = isOnGitHub() && flags.occurrence === undefined;
+  const firedBy = flags.firedBy ?? (useScheduleAsFiredBy ? flags.schedule : undefined);
   // Workflows pass in `github.event.schedule`, which is empty for a manual run.
   if (firedBy === "") return { options: { occurrence: manualOccurrenceName() }, origin: {} };
   const cronExpression = firedBy ?? flags.schedule;

@@ -48,8 +48,8 @@ export function serveCommand(parent: Command): void {
     .option("--host <address>", "listen address, or 0.0.0.0 for all interfaces", "127.0.0.1")
     .addHelpText("after", HELP_TEXT);
   addConnectionOptions(command).action(async (options: ServeOptions) => {
-    using signals = listenToSignals();
-    await serve(options, signals.waiting);
+    using signalListener = listenToSignals();
+    await serve(options, signalListener.waiting);
   });
 }
 
@@ -64,7 +64,7 @@ async function serve(
   // Legacy: if no API key is set, ignore `UPSTASH_REDIS_URL` and use the memory store, as prerelease 6 and earlier did.
   // The service would fail at startup if it used that database without an API key.
   const { rest, redis } = resolveDatabase(env.HOLDFAST_API_KEY ? env : { ...env, UPSTASH_REDIS_URL: "" });
-  const inMemory = !rest && !redis;
+  const isInMemory = !rest && !redis;
   if (redis) checkRedisUrl(redis);
   // Keeping V8's young generation heap small cuts memory use by a third, which matters in small containers.
   setFlagsFromString("--semi-space-growth-factor=1");
@@ -80,9 +80,9 @@ async function serve(
         throw new Failure(EXIT.unavailable, `cannot open the database: ${error.message}`);
       });
   try {
-    const apiKey = env.HOLDFAST_API_KEY ?? (inMemory ? randomBytes(24).toString("base64url") : undefined);
+    const apiKey = env.HOLDFAST_API_KEY ?? (isInMemory ? randomBytes(24).toString("base64url") : undefined);
     const variables = {
-      ...(inMemory && { HOLDFAST_ALLOWED_ORIGINS: LOOPBACK_ORIGINS }),
+      ...(isInMemory && { HOLDFAST_ALLOWED_ORIGINS: LOOPBACK_ORIGINS }),
       ...env,
       ...database.variables,
       ...(apiKey && { HOLDFAST_API_KEY: apiKey }),
@@ -92,7 +92,7 @@ async function serve(
       throw toStartupFailure(error, listenOptions);
     });
     const startupLines = [`the lock service and its dashboard are at ${server.url}`];
-    if (inMemory) startupLines.push("Locks are stored in memory and will be lost when the service stops.");
+    if (isInMemory) startupLines.push("Locks are stored in memory and will be lost when the service stops.");
     if (apiKey !== env.HOLDFAST_API_KEY)
       startupLines.push(`HOLDFAST_API_KEY is not set; using ${apiKey} for this run`);
     printMessage(startupLines.join("\n"));

@@ -14,17 +14,17 @@ export async function confirm(question: string): Promise<void> {
  * arguments show up in shell history and `ps`.
  */
 export async function readCallerIdentity(): Promise<string> {
-  const caller = process.stdin.isTTY
-    ? await promptHidden()
+  const callerIdentity = process.stdin.isTTY
+    ? await promptWithoutEcho()
     : (await text(process.stdin)).replace(/\r?\n$/, "");
-  if (caller === "")
+  if (callerIdentity === "")
     throw usageError(
       'stdin is empty. Pipe in the caller\'s full Authorization header, or the value your "scope" function returns.',
     );
-  return caller;
+  return callerIdentity;
 }
 
-async function promptHidden(): Promise<string> {
+async function promptWithoutEcho(): Promise<string> {
   // Without `output`, readline doesn't echo the input. Call `promptLine` before printing the prompt, so that the
   // terminal's own echo is already off when the user starts typing.
   const answer = promptLine("", { terminal: true });

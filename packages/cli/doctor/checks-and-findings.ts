@@ -50,7 +50,7 @@ function isQuotaExhausted(error: string): boolean {
 }
 
 /** Matches several wordings, because they vary between servers, including inside scripts. */
-export function classifyRejection(error: string): "not-allowed" | "not-supported" | "unknown" {
+export function statusFromServerError(error: string): "not-allowed" | "not-supported" | "unknown" {
   if (isQuotaExhausted(error)) return "unknown";
   if (/NOPERM|NOAUTH|WRONGPASS|Unauthorized|^HTTP 40[13]|ACL failure|user executing the script/i.test(error))
     return "not-allowed";
@@ -64,14 +64,14 @@ export function classifyRejection(error: string): "not-allowed" | "not-supported
  *
  * @param impactText - Describes the error's impact. It's appended to the advice unless the error is about the quota.
  */
-export function rejectionFinding(
+export function serverErrorFinding(
   namespace: string,
   severity: Severity,
   error: string,
-  fixByStatus: Partial<Record<ReturnType<typeof classifyRejection>, string>> = {},
+  fixByStatus: Partial<Record<ReturnType<typeof statusFromServerError>, string>> = {},
   impactText = "",
 ): Finding {
-  const status = classifyRejection(error);
+  const status = statusFromServerError(error);
   if (isQuotaExhausted(error))
     return { status, severity, found: error, cure: "Upgrade the database plan or raise its budget." };
   const advice = (status === "not-allowed" && suggestAclFix(error, namespace)) || fixByStatus[status];

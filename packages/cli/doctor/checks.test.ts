@@ -4,8 +4,8 @@ import { describe, expect, it, vi } from "vitest";
 import { connectionCheck, evictionCheck } from "./checks/connection-clock-and-eviction.ts";
 import { replicasCheck } from "./checks/replicas-and-hash-slots.ts";
 import { keyLockingCheck, REQUIRED_COMMANDS, sha1Check } from "./checks/required-commands.ts";
-import { scriptLimitCheck } from "./checks/size-and-time-limits.ts";
-import { type Check, type CheckContext, classifyRejection } from "./checks-and-findings.ts";
+import { scriptTimeLimitCheck } from "./checks/size-and-time-limits.ts";
+import { type Check, type CheckContext, statusFromServerError } from "./checks-and-findings.ts";
 import { type CommandReply, type DoctorDatabase, NoResponseError } from "./database-client.ts";
 import { runChecks } from "./run-checks.ts";
 
@@ -42,7 +42,7 @@ function run(check: Check, database: DoctorDatabase, more: Partial<CheckContext>
   });
 }
 
-describe("classifyRejection", () => {
+describe("statusFromServerError", () => {
   it.each([
     ["NOPERM this user has no permissions to run the 'eval' command", "not-allowed"],
     ["ERR The user executing the script can't run this command or subcommand", "not-allowed"],
@@ -56,7 +56,7 @@ describe("classifyRejection", () => {
     ["HTTP 403: Your database has been temporarily rate-limited", "unknown"],
     ["ERR Error running script: execution timed out", "unknown"],
   ])("returns the right status for the server error '%s'", (error, status) => {
-    expect(classifyRejection(error)).toBe(status);
+    expect(statusFromServerError(error)).toBe(status);
   });
 });
 
@@ -122,7 +122,7 @@ describe("doctor checks against mock servers", () => {
           : { result: Number(count) };
       };
       try {
-        const checking = run(scriptLimitCheck, { ...host, ask });
+        const checking = run(scriptTimeLimitCheck, { ...host, ask });
         await vi.runAllTimersAsync();
         const { status, data } = await checking;
         expect(status).toBe("fine");
@@ -142,8 +142,10 @@ describe("doctor checks against mock servers", () => {
       sent.push(name);
       return { result: name === "INFO" ? "instantaneous_ops_per_sec:3000\r\n" : 1 };
     });
-    expect(await run(scriptLimitCheck, busy)).toMatchObject({ status: "not-tried" });
-    expect(await run(scriptLimitCheck, busy, { scriptLimit: false })).toMatchObject({ status: "not-tried" });
+    expect(await run(scriptTimeLimitCheck, busy)).toMatchObject({ status: "not-tried" });
+    expect(await run(scriptTimeLimitCheck, busy, { scriptLimit: false })).toMatchObject({
+      status: "not-tried",
+    });
     expect(sent).toEqual(["INFO"]);
   });
 });

@@ -29,22 +29,22 @@ export class NoResponseError extends Error {}
 const REQUEST_TIMEOUT_MS = 5000;
 
 /** Returns the result or throws. Use for commands that an earlier check has verified. */
-export function readResult(reply: CommandReply): unknown {
+export function unwrapReply(reply: CommandReply): unknown {
   if ("error" in reply) throw new ServerRefused(reply.error);
   return reply.result;
 }
 
 export class ServerRefused extends Error {}
 
-/** Keep `source` constant so the server caches it only once. */
+/** Keep `luaSource` constant so the server caches it only once. */
 export function evalScript(
   { database }: { readonly database: DoctorDatabase },
-  source: string,
+  luaSource: string,
   keys: readonly string[] = [],
   args: readonly string[] = [],
   timeoutMs?: number,
 ): Promise<CommandReply> {
-  return database.ask(["EVAL", source, String(keys.length), ...keys, ...args], timeoutMs);
+  return database.ask(["EVAL", luaSource, String(keys.length), ...keys, ...args], timeoutMs);
 }
 
 /**
@@ -109,7 +109,7 @@ export async function tcpDatabase(url: string): Promise<DoctorDatabase> {
     timeoutMs: number,
     sendCommand: () => Promise<unknown>,
   ): Promise<CommandReply> {
-    const outcome = await withTimeLimit<CommandReply>(systemClock, timeoutMs, {}, async () => {
+    const replyOrTimeout = await withTimeLimit<CommandReply>(systemClock, timeoutMs, {}, async () => {
       try {
         await mainConnection.connected;
         return { result: await sendCommand() };
@@ -120,8 +120,8 @@ export async function tcpDatabase(url: string): Promise<DoctorDatabase> {
         throw new NoResponseError(`the connection failed (${redact(message)})`);
       }
     });
-    if ("retry" in outcome) throw new NoResponseError(outcome.text ?? "no response");
-    return outcome;
+    if ("retry" in replyOrTimeout) throw new NoResponseError(replyOrTimeout.text ?? "no response");
+    return replyOrTimeout;
   }
 
   return {

@@ -1,6 +1,6 @@
 import { HoldfastError } from "@holdfast/sdk";
 import { abortAfter } from "../background-work.ts";
-import { type Check, type CheckContext, classifyRejection, type Finding } from "./checks-and-findings.ts";
+import { type Check, type CheckContext, type Finding, statusFromServerError } from "./checks-and-findings.ts";
 import { type DoctorDatabase, NoResponseError, ServerRefused } from "./database-client.ts";
 import { createTemporaryKeys } from "./temporary-keys.ts";
 
@@ -124,7 +124,7 @@ function findingFromError(error: unknown, { optional }: Check): Finding {
   const status = isDenied
     ? "not-allowed"
     : error instanceof ServerRefused
-      ? classifyRejection(found)
+      ? statusFromServerError(found)
       : "unknown";
   return { status, severity: optional ? "warning" : "error", found };
 }

@@ -14,20 +14,20 @@ function isAccessDenied(error: string): boolean {
 
 /** Deletes the keys and returns how many remain. */
 async function deleteKeys(database: DoctorDatabase, keys: readonly string[]): Promise<number> {
-  const sendForCount = async (...command: string[]) => {
+  const sendCountCommand = async (...command: string[]) => {
     const reply = await database.ask(command, DELETE_TIMEOUT_MS);
     if ("result" in reply) return Number(reply.result);
     // Nothing was written if access to the keys is denied.
     return isAccessDenied(reply.error) ? 0 : undefined;
   };
   try {
-    if ((await sendForCount("DEL", ...keys)) !== undefined) return 0;
+    if ((await sendCountCommand("DEL", ...keys)) !== undefined) return 0;
   } catch {
     return keys.length;
   }
   // If DEL isn't permitted, expire the keys instead.
-  await Promise.all(keys.map((key) => sendForCount("PEXPIRE", key, "1")));
-  return (await sendForCount("EXISTS", ...keys)) ?? keys.length;
+  await Promise.all(keys.map((key) => sendCountCommand("PEXPIRE", key, "1")));
+  return (await sendCountCommand("EXISTS", ...keys)) ?? keys.length;
 }
 
 /** Creates the lock names and keys for one `doctor` run, and tracks them for cleanup. */
@@ -37,7 +37,7 @@ export function createTemporaryKeys(database: DoctorDatabase, namespace: string)
   const keysByTag = new Map<string, Set<string>>();
   const { keep, waitForAll } = trackBackgroundWork();
 
-  function recordKeys(keys: readonly string[]): void {
+  function trackKeys(keys: readonly string[]): void {
     for (const key of keys) {
       const hashTag = /\{(.+?)\}/.exec(key)?.[1] ?? key;
       keysByTag.set(hashTag, (keysByTag.get(hashTag) ?? new Set()).add(key));
@@ -48,13 +48,13 @@ export function createTemporaryKeys(database: DoctorDatabase, namespace: string)
     name: (suffix: string) => `${doctorRunId}-${suffix}`,
     key(suffix: string) {
       const key = `${namespace}:{${doctorRunId}}:${suffix}`;
-      recordKeys([key]);
+      trackKeys([key]);
       return key;
     },
     async newStore(): Promise<Store> {
       const store = await database.newStore();
       const run: Store["run"] = (script, keys, args, options) => {
-        recordKeys(keys);
+        trackKeys(keys);
         return store.run(script, keys, args, options);
       };
       return { ...store, run };

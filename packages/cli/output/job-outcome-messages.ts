@@ -3,27 +3,27 @@ import { formatDuration, formatTimestamp } from "./terminal-text.ts";
 
 const MINUTE_MS = 60_000;
 
-interface RunInfo {
+interface MessageOptions {
   readonly startedMs: number;
   readonly verbose: boolean;
   readonly quiet: boolean;
 }
 
 /** Routine runs are silent because cron(8) emails all output. */
-export function outcomeMessages(outcome: Outcome<void>, runInfo: RunInfo): string[] {
+export function outcomeMessages(outcome: Outcome<void>, messageOptions: MessageOptions): string[] {
   const messages: string[] = [];
-  const lateMs = "lateMs" in outcome ? outcome.lateMs : undefined;
+  const latenessMs = "lateMs" in outcome ? outcome.lateMs : undefined;
   if (outcome.outcome === "skipped" && outcome.why === "succeeded") {
     if (
-      runInfo.verbose ||
-      lateMs !== undefined ||
-      (!runInfo.quiet && mayBeManualRun(outcome.occurrence, runInfo))
+      messageOptions.verbose ||
+      latenessMs !== undefined ||
+      (!messageOptions.quiet && mayBeManualRun(outcome.occurrence, messageOptions))
     )
       messages.push(`${describeOutcome(outcome)} To run it again, add --force.`);
-  } else if (runInfo.verbose) messages.push(describeOutcome(outcome));
-  if (lateMs !== undefined)
+  } else if (messageOptions.verbose) messages.push(describeOutcome(outcome));
+  if (latenessMs !== undefined)
     messages.push(
-      `this run is off schedule: it started ${formatDuration(lateMs - (lateMs % MINUTE_MS))} after the last scheduled time. ` +
+      `this run is off schedule: it started ${formatDuration(latenessMs - (latenessMs % MINUTE_MS))} after the last scheduled time. ` +
         "If the scheduler wasn't delayed, it probably uses a different time zone. Pass that zone with --time-zone.",
     );
   if (outcome.outcome === "ran" && !outcome.recorded)
@@ -35,7 +35,7 @@ export function outcomeMessages(outcome: Outcome<void>, runInfo: RunInfo): strin
 }
 
 /** Whether the run might be manual: it has a terminal, or didn't start within a minute of its scheduled time. */
-function mayBeManualRun(occurrence: string, { startedMs }: RunInfo): boolean {
+function mayBeManualRun(occurrence: string, { startedMs }: MessageOptions): boolean {
   const isOnTime = Math.abs(startedMs - Date.parse(occurrence)) < MINUTE_MS;
   return !isOnTime || process.stderr.isTTY === true;
 }

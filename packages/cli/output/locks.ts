@@ -42,7 +42,7 @@ export function formatLocks(locks: readonly Inspection[]): string {
     const holderColumns = firstHolder
       ? [timeSince(firstHolder.since), timeUntil(latestExpiry), describeHolder(firstHolder.metadata)]
       : ["-", "-", "-"];
-    return [name, kind, formatState(lock), formatWaiting(lock), ...holderColumns];
+    return [name, kind, formatLockState(lock), formatWaiterCount(lock), ...holderColumns];
   });
   return formatTable(["NAME", "KIND", "STATE", "WAITING", "HELD FOR", "FREE IN", "BY"], rows);
 }
@@ -50,7 +50,10 @@ export function formatLocks(locks: readonly Inspection[]): string {
 export function formatLock(lock: Inspection): string {
   const { name, kind = "-", lastFence, holders, waiters, waiting } = lock;
   const sections = [
-    formatTable(["NAME", "KIND", "STATE", "LAST FENCE"], [[name, kind, formatState(lock), lastFence || "-"]]),
+    formatTable(
+      ["NAME", "KIND", "STATE", "LAST FENCE"],
+      [[name, kind, formatLockState(lock), lastFence || "-"]],
+    ),
   ];
   if (holders.length > 0)
     sections.push(
@@ -94,12 +97,14 @@ export function formatLock(lock: Inspection): string {
 }
 
 /** Waiters that disconnected or timed out (`gone`) stay queued until their turn, so they're counted separately. */
-function formatWaiting({ waiting, waiters }: Inspection): string {
-  const goneCount = waiters.filter((waiter) => waiter.gone).length;
-  return goneCount === 0 ? String(waiting) : `${waiting - goneCount} (+${goneCount} gone)`;
+function formatWaiterCount({ waiting, waiters }: Inspection): string {
+  const departedWaiterCount = waiters.filter((waiter) => waiter.gone).length;
+  return departedWaiterCount === 0
+    ? String(waiting)
+    : `${waiting - departedWaiterCount} (+${departedWaiterCount} gone)`;
 }
 
-function formatState({ held, kind, used, capacity, holders }: Inspection): string {
+function formatLockState({ held, kind, used, capacity, holders }: Inspection): string {
   if (!held) return "free";
   if (kind === "semaphore") return `${used} of ${capacity}`;
   if (kind === "readwrite" && holders[0]?.mode === "shared") return `${used} reading`;

@@ -10,11 +10,13 @@ export function onceKeyToJson({
   error,
   result,
   retryStatus,
-  ...times
+  ...timestamps
 }: ExplainedKey): object {
-  const [startedAt, endedAt, keptUntil] = [times.startedAt, times.endedAt, times.keptUntil].map(
-    (timestampMs) => (timestampMs === null ? null : formatTimestamp(timestampMs)),
-  );
+  const [startedAt, endedAt, keptUntil] = [
+    timestamps.startedAt,
+    timestamps.endedAt,
+    timestamps.keptUntil,
+  ].map((timestampMs) => (timestampMs === null ? null : formatTimestamp(timestampMs)));
   // `retryStatus` is set for a request that won't run again, even an interrupted one. Report it as `remembered`,
   // because users' scripts take that state to mean "won't run again".
   return {

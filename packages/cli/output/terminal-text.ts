@@ -13,8 +13,8 @@ export function escapeUnprintable(text: string): string {
 
 /** Returns bold text if the terminal supports it (no-color.org). */
 function formatHeading(text: string): string {
-  const supportsStyle = process.stdout.isTTY && !process.env.NO_COLOR && process.env.TERM !== "dumb";
-  return supportsStyle ? styleText("bold", text) : text;
+  const canStyleText = process.stdout.isTTY && !process.env.NO_COLOR && process.env.TERM !== "dumb";
+  return canStyleText ? styleText("bold", text) : text;
 }
 
 export function print(text: string): void {
@@ -25,13 +25,14 @@ export function printMessage(text: string): void {
   process.stderr.write(`holdfast: ${text.split("\n").map(escapeUnprintable).join("\n")}\n`);
 }
 
-export function formatTimestamp(ms: number): string {
-  return new Date(ms).toISOString();
+export function formatTimestamp(timestampMs: number): string {
+  return new Date(timestampMs).toISOString();
 }
 
 /** Formats a duration without spaces: `2h5m`, `12s`, `340ms`. Negative durations become `0s`. */
-export function formatDuration(ms: number): string {
-  const roundedMs = ms < 1000 ? Math.max(Math.round(ms), 0) : Math.floor(ms / 1000) * 1000;
+export function formatDuration(durationMs: number): string {
+  const roundedMs =
+    durationMs < 1000 ? Math.max(Math.round(durationMs), 0) : Math.floor(durationMs / 1000) * 1000;
   return roundedMs === 0 ? "0s" : prettyMs(roundedMs, { unitCount: 2, hideYear: true }).replaceAll(" ", "");
 }
 

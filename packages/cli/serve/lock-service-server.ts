@@ -122,18 +122,18 @@ function formatUrl({ address, port }: AddressInfo): string {
 /**
  * Creates the lock service and dashboard, as the Worker does.
  *
- * @param site - The built dashboard's directory.
+ * @param dashboardDirectory - The built dashboard's directory.
  * @param stopping - Aborts when the server stops.
  * @throws Problem `misconfigured` at startup if environment variables are invalid.
  */
-function createApp(variables: ServiceVariables, site: URL, stopping: AbortSignal): Hono {
+function createApp(variables: ServiceVariables, dashboardDirectory: URL, stopping: AbortSignal): Hono {
   const app = new Hono();
   const { alerts, ...options } = optionsFromVariables(variables);
   const alertOptions = alerts && { alerts: { ...alerts, resolve: resolveAddresses } };
   app.route("/", lockService({ ...options, ...alertOptions, stopping }));
   app.route(
     "/",
-    pages(({ url }) => serveFile(new URL(`.${new URL(url).pathname}`, site))),
+    pages(({ url }) => serveFile(new URL(`.${new URL(url).pathname}`, dashboardDirectory))),
   );
   app.notFound(() => new Problem("not-found", "GET /openapi.json lists all routes.").toResponse());
   return app;

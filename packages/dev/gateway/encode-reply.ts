@@ -74,21 +74,21 @@ const encodeResp2 = (replies: readonly Reply[]): Buffer => {
 
 /** Builds the response from the replies, or from the error that aborted a transaction. */
 export const buildResponse = (
-  kind: RequestKind,
+  requestKind: RequestKind,
   repliesOrError: readonly Reply[] | Error,
   { resp2, encoding }: ReplyFormat,
 ): GatewayResponse => {
   if (repliesOrError instanceof Error)
     return { status: 400, body: errorBody(repliesOrError.message), headers: JSON_HEADERS };
   const [firstReply = null] = repliesOrError;
-  const status = kind === "single" && firstReply instanceof Error ? 400 : 200;
+  const status = requestKind === "single" && firstReply instanceof Error ? 400 : 200;
   // Transaction responses are always JSON, as on Upstash.
-  if (resp2 && kind !== "transaction")
+  if (resp2 && requestKind !== "transaction")
     return { status, body: encodeResp2(repliesOrError), headers: RESP2_HEADERS };
   const replies = repliesOrError.map((reply) => jsonReply(reply, encoding));
   return {
     status,
-    body: kind === "single" ? (replies[0] ?? "") : `[${replies.join(",")}]`,
+    body: requestKind === "single" ? (replies[0] ?? "") : `[${replies.join(",")}]`,
     headers: JSON_HEADERS,
   };
 };

@@ -3,9 +3,9 @@ import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { toPlainValue } from "./encode-reply.ts";
 import { Engine } from "./engine/redis-backend.ts";
-import { Executor, readServerInfo } from "./execution/command-executor.ts";
+import { CommandExecutor, readServerInfo } from "./execution/command-executor.ts";
 import { type FaultControl, FaultRegistry } from "./execution/fault-registry.ts";
-import { Meter, type MeterReading } from "./execution/usage-meter.ts";
+import { type MeterReading, UsageMeter } from "./execution/usage-meter.ts";
 import { createTokenChecker } from "./http/request-context-and-auth.ts";
 import { createApp } from "./http/request-handler.ts";
 import { type GatewayOptions, parseOptions } from "./options.ts";
@@ -52,7 +52,7 @@ export const startGateway = async (options: GatewayOptions = {}): Promise<Gatewa
   const closeController = new AbortController();
   const engine = new Engine(settings);
   const faults = new FaultRegistry(settings.faults, settings.latencyMs);
-  const meter = new Meter(engine);
+  const meter = new UsageMeter(engine);
   let server: Server | undefined;
   let database = "";
 
@@ -74,7 +74,7 @@ export const startGateway = async (options: GatewayOptions = {}): Promise<Gatewa
       engine,
       faults,
       meter,
-      executor: new Executor(engine, serverInfo, settings),
+      executor: new CommandExecutor(engine, serverInfo, settings),
       checkToken: createTokenChecker(settings.tokens),
       checkAdminToken:
         adminToken === undefined ? undefined : createTokenChecker([{ token: adminToken, access: "full" }]),

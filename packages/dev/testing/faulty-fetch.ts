@@ -62,9 +62,9 @@ export function faultyFetch(
   const requests: RecordedRequest[] = [];
   let activeFaults: { fault: FetchFault; left: number }[] = [];
 
-  function consumeFaults(commands: RecordedRequest["commands"], index: number): FetchFault[] {
-    const matchedFaults = activeFaults.filter(({ fault }) => fault.when?.(commands, index) ?? true);
-    for (const match of matchedFaults) match.left--;
+  function consumeFaults(commands: RecordedRequest["commands"], requestIndex: number): FetchFault[] {
+    const matchedFaults = activeFaults.filter(({ fault }) => fault.when?.(commands, requestIndex) ?? true);
+    for (const activeFault of matchedFaults) activeFault.left--;
     activeFaults = activeFaults.filter(({ left }) => left > 0);
     return matchedFaults.map(({ fault }) => fault);
   }

@@ -67,14 +67,14 @@ export type SendRequest = () => Promise<Response>;
 
 export function applyFault(
   fault: FetchFault,
-  next: SendRequest,
+  sendRequest: SendRequest,
   clock: Pick<Clock, "setTimeout">,
 ): SendRequest {
   const error = fault.action === "status" ? `HTTP ${fault.status ?? 503} from an injected fault` : "";
   return () => {
     const responses: Response[] = [];
     const execute = async () => {
-      const response = await next();
+      const response = await sendRequest();
       // Buffer the response so a delay affects only the reply. Don't buffer it for `delay-request`, because that's the
       // only fault that can delay an event stream, and a stream can't be buffered.
       responses.push(fault.action === "delay-request" ? response : await bufferResponse(response));
@@ -137,15 +137,15 @@ export type Garbage =
 const HTML_ERROR_PAGE =
   "<!doctype html><html><head><title>Bad gateway</title></head><body>Bad gateway</body></html>";
 
-async function corruptResponse(response: Response, garbage: Garbage): Promise<Response> {
-  const body = corruptBody(await response.text(), garbage);
-  const contentType = garbage === "html" ? "text/html" : "application/json";
+async function corruptResponse(response: Response, corruptionKind: Garbage): Promise<Response> {
+  const body = corruptBody(await response.text(), corruptionKind);
+  const contentType = corruptionKind === "html" ? "text/html" : "application/json";
   return new Response(body, { headers: { "content-type": contentType } });
 }
 
-function corruptBody(body: string, garbage: Garbage): string {
-  if (typeof garbage === "function") return garbage(body);
-  switch (garbage) {
+function corruptBody(body: string, corruptionKind: Garbage): string {
+  if (typeof corruptionKind === "function") return corruptionKind(body);
+  switch (corruptionKind) {
     case "truncated":
       return body.slice(0, Math.floor(body.length / 2));
     case "html":

@@ -45,17 +45,17 @@ export function manualClock(startWallMs: number = DEFAULT_WALL_MS, seed?: number
   let wallOffsetMs = startWallMs;
   let isAdvancing = false;
 
-  async function fireTimersUntil(endMs: number): Promise<void> {
-    let [lastFiredAt, sameInstantCount] = [timeline.nowMs, 0];
+  async function fireTimersUntil(endTimeMs: number): Promise<void> {
+    let [lastFiredAt, timersAtSameTime] = [timeline.nowMs, 0];
     await nextTask();
-    while (timeline.next(endMs)) {
-      sameInstantCount = timeline.nowMs > lastFiredAt ? 0 : sameInstantCount + 1;
-      if (sameInstantCount > MAX_TIMERS_PER_INSTANT)
+    while (timeline.next(endTimeMs)) {
+      timersAtSameTime = timeline.nowMs > lastFiredAt ? 0 : timersAtSameTime + 1;
+      if (timersAtSameTime > MAX_TIMERS_PER_INSTANT)
         throw new Error(`more than ${MAX_TIMERS_PER_INSTANT} timers fired without time passing`);
       lastFiredAt = timeline.nowMs;
       await nextTask();
     }
-    timeline.skip(Math.max(endMs - timeline.nowMs, 0));
+    timeline.skip(Math.max(endTimeMs - timeline.nowMs, 0));
   }
 
   return {

@@ -12,7 +12,7 @@ const IDLE_TIMEOUT_MS = 40_000;
 export type OnEvent = (type: string, data: string) => void;
 
 /** Resolves when the stream ends or fails to open. Never rejects. */
-export type ReadStream = (call: ServiceCall, onEvent: OnEvent, signal: AbortSignal) => Promise<void>;
+export type ReadStream = (serviceCall: ServiceCall, onEvent: OnEvent, signal: AbortSignal) => Promise<void>;
 
 export function createStreamReader(
   transport: Transport,
@@ -20,26 +20,26 @@ export function createStreamReader(
   clock: Clock,
   timeoutMs: number,
 ): ReadStream {
-  return async (call, onEvent, signal) => {
+  return async (serviceCall, onEvent, signal) => {
     const stopController = new AbortController();
     const stop = () => stopController.abort();
     const combinedAbort = combineSignals(signal, session.signal, stopController.signal);
-    let timer: unknown;
-    const onBytes = () => {
-      clock.clearTimeout(timer);
-      timer = backgroundTimer(clock, stop, IDLE_TIMEOUT_MS);
+    let idleTimer: unknown;
+    const resetIdleTimer = () => {
+      clock.clearTimeout(idleTimer);
+      idleTimer = backgroundTimer(clock, stop, IDLE_TIMEOUT_MS);
     };
     const readStream = async () => {
       // Behind a buffering proxy, no data ever arrives. Wait only `timeoutMs` for the first bytes, so the caller can
       // fall back to polling early.
-      timer = backgroundTimer(clock, stop, timeoutMs);
-      const { ok, body } = await transport.open(call, combinedAbort.signal);
-      if (ok && body) await readEvents(body, onEvent, onBytes, combinedAbort.signal);
+      idleTimer = backgroundTimer(clock, stop, timeoutMs);
+      const { ok, body } = await transport.open(serviceCall, combinedAbort.signal);
+      if (ok && body) await readEvents(body, onEvent, resetIdleTimer, combinedAbort.signal);
       else await body?.cancel();
     };
     // Ignore errors. Without a stream, waiters and watchers poll, and those requests surface any error.
     await withStreamSlot(transport.url, readStream, stop).catch(() => {});
-    clock.clearTimeout(timer);
+    clock.clearTimeout(idleTimer);
     combinedAbort.stop();
   };
 }
@@ -47,17 +47,17 @@ export function createStreamReader(
 /** Maximum length of a partial line, far longer than any event. */
 const MAX_LINE_LENGTH = 262_144;
 
-/** Reads Server-Sent Events (HTML standard §9.2.6). `onBytes` is called for all data, comments included. */
+/** Reads Server-Sent Events (HTML standard §9.2.6). `resetIdleTimer` is called for all data, comments included. */
 function readEvents(
   body: ReadableStream<Uint8Array>,
   onEvent: OnEvent,
-  onBytes: () => void,
+  resetIdleTimer: () => void,
   signal: AbortSignal,
 ): Promise<void> {
   let eventType = "";
   let dataLines: string[] = [];
   const onLines = (lines: readonly string[]) => {
-    onBytes();
+    resetIdleTimer();
     for (const line of lines) {
       const [, field, fieldValue = ""] = /^(\w+)(?:: ?(.*))?$/s.exec(line) ?? [];
       if (field === "event") eventType = fieldValue;

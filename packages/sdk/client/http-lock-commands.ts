@@ -5,7 +5,7 @@ import { withFirstOnSend } from "../core/commands/cluster-slots.ts";
 import type { LockCommands } from "../core/commands/lock-commands.ts";
 import { withLockNames } from "../core/errors.ts";
 import { type EventListener, HoldfastError } from "../core/index.ts";
-import type { ManagerCommands } from "../core/lease/extend.ts";
+import type { LeaseManagerCommands } from "../core/lease/extend.ts";
 import type { RunOptions } from "../core/store/store.ts";
 import { extendWithFallback, listWithFallback } from "./legacy.ts";
 import type { AttemptTracker } from "./open-attempt-tracker.ts";
@@ -37,7 +37,7 @@ import {
 import type { ServiceCall, ServiceResponse, Transport } from "./transport/transport.ts";
 
 type LockEvent = Parameters<EventListener>[0];
-type Operation = Extract<LockEvent, { type: "retried" }>["during"];
+type RetriedOperation = Extract<LockEvent, { type: "retried" }>["during"];
 
 /** The client's current session. Each time the client releases everything, a new session starts. */
 export interface ClientSession {
@@ -51,29 +51,29 @@ export interface ClientSession {
 
 export function createHttpCommands(
   transport: Transport,
-  attempts: AttemptTracker,
+  attemptTracker: AttemptTracker,
   session: ClientSession,
   workerRenewal: WorkerRenewal | undefined,
-): (emit: EventListener | undefined) => LockCommands & Pick<ManagerCommands, "onRenewal"> {
+): (emit: EventListener | undefined) => LockCommands & Pick<LeaseManagerCommands, "onRenewal"> {
   return (emit) => {
     const withRetryEvents = (
-      during: Operation,
+      during: RetriedOperation,
       names: readonly string[],
       options: RunOptions,
     ): RunOptions => {
       const onRetry: RunOptions["onRetry"] =
-        emit && ((info) => emit({ type: "retried", names, during, ...info }));
+        emit && ((retryInfo) => emit({ type: "retried", names, during, ...retryInfo }));
       return { ...options, onRetry };
     };
 
     const send = <T>(
-      during: Operation,
+      during: RetriedOperation,
       names: readonly string[],
       options: RunOptions,
-      call: ServiceCall,
+      serviceCall: ServiceCall,
       readResponse: (response: ServiceResponse) => T | undefined,
     ) =>
-      transport.call(call, withRetryEvents(during, names, options), readResponse).catch((error) => {
+      transport.call(serviceCall, withRetryEvents(during, names, options), readResponse).catch((error) => {
         throw withLockNames(error, names, options);
       });
 
@@ -86,22 +86,22 @@ export function createHttpCommands(
       claim: Claim,
       waitsForLock: boolean,
       options: RunOptions,
-      request: (options: RunOptions) => Promise<Reply>,
+      sendRequest: (options: RunOptions) => Promise<Reply>,
     ): Promise<Reply | { readonly status: "ended" }> {
       while (session.pagehidePause.isActive) await session.pagehidePause.wait(options, waitsForLock);
       const { signal: sessionSignal } = session;
       session.check();
-      if (attempts.isReleased(claim)) return { status: "ended" };
+      if (attemptTracker.isReleased(claim)) return { status: "ended" };
       let sendCount = 0;
       const combinedAbort = combineSignals(options.signal, sessionSignal);
       try {
         const { onRetry } = withRetryEvents("acquire", names, options);
-        const reply = await request({
+        const reply = await sendRequest({
           ...options,
           signal: combinedAbort.signal,
-          onRetry(info) {
-            if (info.attempt > 1) attempts.reportNoResponse(claim);
-            onRetry?.(info);
+          onRetry(retryInfo) {
+            if (retryInfo.attempt > 1) attemptTracker.reportNoResponse(claim);
+            onRetry?.(retryInfo);
           },
           onSend() {
             sendCount++;
@@ -129,7 +129,7 @@ export function createHttpCommands(
     }
 
     const forgetAttempts = (names: readonly string[], claim: Claim) => {
-      for (const name of names) attempts.ended(name, claim);
+      for (const name of names) attemptTracker.ended(name, claim);
     };
 
     function recordGrant(
@@ -139,22 +139,22 @@ export function createHttpCommands(
       fence: number,
     ): void {
       // A different owner means that another process acquired the lease with the same attempt ID.
-      if (owner !== claim.owner) attempts.ended(name, claim);
-      attempts.granted(name, { ...claim, owner }, fence, remainingMs);
+      if (owner !== claim.owner) attemptTracker.ended(name, claim);
+      attemptTracker.granted(name, { ...claim, owner }, fence, remainingMs);
     }
 
     return {
       slotOf: () => 0,
       onRenewal: workerRenewal?.track,
-      async acquire(target, claim, terms, acquireMode, maxWaiters, options) {
-        const { name } = target;
+      async acquire(lockTarget, claim, attemptTerms, acquireMode, maxWaiters, options) {
+        const { name } = lockTarget;
         const path = lockPath(name, "acquire");
         const waitsForLock = acquireMode === "wait" || acquireMode === "barge";
         let hash: string | undefined;
         const reply = await sendAcquire([name], claim, waitsForLock, options, (options) => {
-          const waitedMs = Math.round(attempts.asked(target, claim, terms));
+          const waitedMs = Math.round(attemptTracker.asked(lockTarget, claim, attemptTerms));
           const body = {
-            ...acquireBody(target, claim, terms, waitsForLock ? waitedMs : undefined),
+            ...acquireBody(lockTarget, claim, attemptTerms, waitsForLock ? waitedMs : undefined),
             ...(acquireMode.startsWith("barge") && { fair: false }),
             ...(acquireMode === "barge-steal" && { steal: true }),
             ...(maxWaiters > 0 && { maxWaiters }),
@@ -168,28 +168,32 @@ export function createHttpCommands(
           recordGrant(name, claim, reply, reply.fence);
           // Discard any wait time that a wake-up recorded while this request was in flight. The request has already
           // reported the wait to the service.
-          attempts.unreportedWaitMs(name, claim);
+          attemptTracker.unreportedWaitMs(name, claim);
         }
         if (reply.status === "queued")
-          attempts.queued(claim, { position: reply.place, freeInMs: reply.freeInMs, hash });
+          attemptTracker.queued(claim, { position: reply.place, freeInMs: reply.freeInMs, hash });
         return reply;
       },
-      async acquireAll(names, claim, terms, options) {
-        const body = acquireAllBody(names, claim, terms);
+      async acquireAll(names, claim, attemptTerms, options) {
+        const body = acquireAllBody(names, claim, attemptTerms);
         if (!fitsInRequest(body)) return { status: "apart" };
         const reply = await sendAcquire(names, claim, false, options, (options) => {
           for (const name of names)
-            attempts.asked({ name, kind: "mutex", capacity: 1, weight: 1, mode: "exclusive" }, claim, terms);
-          const call = { path: "v1/leases/acquire", body, name: names[0] };
-          return transport.call(call, options, (response) => readAcquireAll(response, names.length));
+            attemptTracker.asked(
+              { name, kind: "mutex", capacity: 1, weight: 1, mode: "exclusive" },
+              claim,
+              attemptTerms,
+            );
+          const serviceCall = { path: "v1/leases/acquire", body, name: names[0] };
+          return transport.call(serviceCall, options, (response) => readAcquireAll(response, names.length));
         });
         if (reply.status === "granted")
           for (const [i, name] of names.entries()) recordGrant(name, claim, reply, reply.fences[i] ?? 0);
         return reply;
       },
       async extend(leases, options) {
-        const extendRows = leases.map(({ name, attempt, owner, ttlMs, minFence }) => {
-          const waitedMs = attempts.unreportedWaitMs(name, { attempt, owner });
+        const leasesToExtend = leases.map(({ name, attempt, owner, ttlMs, minFence }) => {
+          const waitedMs = attemptTracker.unreportedWaitMs(name, { attempt, owner });
           const optionalFields = {
             ...(minFence && { minFence }),
             ...(waitedMs !== undefined && { waitedMs }),
@@ -210,28 +214,32 @@ export function createHttpCommands(
           // lease. Process the worker's renewals first, or the lease would look expired.
           return (await Promise.all(responses).finally(workerRenewal?.flush)).flat();
         };
-        const extendPromise = extendWithFallback(extendRows, (rowsToSend) => extend(extendCalls(rowsToSend)));
-        for (const lease of leases) attempts.reportExtending(lease, extendPromise);
+        const extendPromise = extendWithFallback(leasesToExtend, (leasesToSend) =>
+          extend(extendCalls(leasesToSend)),
+        );
+        for (const lease of leases) attemptTracker.reportExtending(lease, extendPromise);
         const remainingMsList = await extendPromise;
         for (const [i, { name, attempt, owner }] of leases.entries())
-          attempts.extended(name, { attempt, owner }, remainingMsList[i] ?? 0);
+          attemptTracker.extended(name, { attempt, owner }, remainingMsList[i] ?? 0);
         return remainingMsList;
       },
       async release(leases, claim, options) {
         const [firstLease] = leases;
-        const waitedMs = firstLease && attempts.unreportedWaitMs(firstLease.name, claim);
+        const waitedMs = firstLease && attemptTracker.unreportedWaitMs(firstLease.name, claim);
         const names = leases.map(({ name }) => name);
-        const calls = releaseCalls(leases, claim, waitedMs);
+        const serviceCalls = releaseCalls(leases, claim, waitedMs);
         const releaseResults = await Promise.all(
-          calls.map((call) => send("release", names, options, call, readReleaseOutcome)),
+          serviceCalls.map((serviceCall) => send("release", names, options, serviceCall, readReleaseOutcome)),
         );
         forgetAttempts(names, claim);
         return releaseResults.every((wasReleased) => wasReleased);
       },
-      async takeBack(targets, claim, terms, options) {
-        const names = targets.map(({ name }) => name);
-        const calls = withdrawCalls(targets, claim, terms);
-        await Promise.all(calls.map((call) => send("release", names, options, call, readNoContent)));
+      async takeBack(lockTargets, claim, attemptTerms, options) {
+        const names = lockTargets.map(({ name }) => name);
+        const serviceCalls = withdrawCalls(lockTargets, claim, attemptTerms);
+        await Promise.all(
+          serviceCalls.map((serviceCall) => send("release", names, options, serviceCall, readNoContent)),
+        );
         forgetAttempts(names, claim);
       },
       async convert(name, claim, fence, mode, _weight, options) {
@@ -241,17 +249,17 @@ export function createHttpCommands(
           fence: Math.max(fence, MODE_CHECK_FENCE),
           mode,
         };
-        const call = { path: lockPath(name, "convert"), body, name };
-        const reply = await send("extend", [name], options, call, readConvert);
+        const serviceCall = { path: lockPath(name, "convert"), body, name };
+        const reply = await send("extend", [name], options, serviceCall, readConvert);
         // Keep tracking the attempt after a "lost" reply, because it may still hold the lock in the other mode (read or
         // write).
-        if (reply.status === "converted") attempts.granted(name, claim, reply.fence, reply.remainingMs);
+        if (reply.status === "converted") attemptTracker.granted(name, claim, reply.fence, reply.remainingMs);
         return reply;
       },
       async resize({ name, capacity }, attempt, options) {
         const body = { permits: capacity, attemptId: attempt };
-        const call = { path: lockPath(name, "resize"), body, name };
-        await send("extend", [name], options, call, readNoContent);
+        const serviceCall = { path: lockPath(name, "resize"), body, name };
+        await send("extend", [name], options, serviceCall, readNoContent);
       },
       inspect: async (name, _limit, options) =>
         send("inspect", [name], options, { method: "GET", path: lockPath(name), name }, readInspection),
@@ -260,8 +268,8 @@ export function createHttpCommands(
           ? { fence: Number(holderId) }
           : holderId !== "" && { holder: holderId };
         const body = { attemptId: attempt, ...holderFilter };
-        const call = { method: "DELETE", path: lockPath(name), body, name } as const;
-        return send("release", [name], options, call, readForceRelease);
+        const serviceCall = { method: "DELETE", path: lockPath(name), body, name } as const;
+        return send("release", [name], options, serviceCall, readForceRelease);
       },
       async latch(name, { count, keepMs, attempt, n }, options) {
         const body = { count, keepMs, n, ...(attempt !== "" && { attemptId: attempt }) };

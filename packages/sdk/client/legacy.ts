@@ -2,13 +2,13 @@
 
 import { hasCode } from "../core/errors.ts";
 
-export function extendWithFallback<Row extends { readonly minFence?: number }>(
-  rows: readonly Row[],
-  extend: (rows: readonly Omit<Row, "minFence">[]) => Promise<number[]>,
+export function extendWithFallback<LeaseToExtend extends { readonly minFence?: number }>(
+  leasesToExtend: readonly LeaseToExtend[],
+  extend: (leasesToExtend: readonly Omit<LeaseToExtend, "minFence">[]) => Promise<number[]>,
 ): Promise<number[]> {
-  return extend(rows).catch((error) => {
-    if (!hasCode(error, "invalid-argument") || !rows.some((row) => row.minFence)) throw error;
-    return extend(rows.map(({ minFence: _, ...row }) => row));
+  return extend(leasesToExtend).catch((error) => {
+    if (!hasCode(error, "invalid-argument") || !leasesToExtend.some((lease) => lease.minFence)) throw error;
+    return extend(leasesToExtend.map(({ minFence: _, ...lease }) => lease));
   });
 }
 

@@ -29,7 +29,7 @@ export interface AttemptListener {
   onExtending?(extendPromise: Promise<unknown>): void;
 }
 
-interface AttemptEntry extends OpenAttempt {
+interface TrackedAttempt extends OpenAttempt {
   fence?: number | undefined;
   readonly since: number;
   /** When the lease expires, on the monotonic clock. */
@@ -46,77 +46,77 @@ interface AttemptEntry extends OpenAttempt {
  */
 export type OpenAttemptListener = (key: string, openAttempt: OpenAttempt | undefined) => void;
 
-const MAX_RELEASED_KEYS = 10_000;
+const MAX_RELEASED_ATTEMPTS = 10_000;
 
-const entryKey = (name: string, { attempt, owner }: Claim) => `${attempt} ${owner} ${name}`;
+const toAttemptKey = (name: string, { attempt, owner }: Claim) => `${attempt} ${owner} ${name}`;
 
 export type AttemptTracker = ReturnType<typeof createAttemptTracker>;
 
 /** Tracks open attempts locally, because there's no time to query the service when the page unloads. */
 export function createAttemptTracker(clock: Clock, listener?: OpenAttemptListener) {
-  const entries = new Map<string, AttemptEntry>();
+  const trackedAttempts = new Map<string, TrackedAttempt>();
   const attemptListeners = new Map<string, AttemptListener>();
-  const releasedKeys = new Set<string>();
-  let sweepThreshold = 100;
+  const releasedAttemptKeys = new Set<string>();
+  let nextCleanupSize = 100;
 
   function removeExpired(): void {
-    if (entries.size < sweepThreshold) return;
+    if (trackedAttempts.size < nextCleanupSize) return;
     const now = clock.now();
-    for (const [key, { endsAt }] of entries) if (endsAt < now) remove(key);
-    sweepThreshold = Math.max(100, entries.size * 2);
+    for (const [key, { endsAt }] of trackedAttempts) if (endsAt < now) remove(key);
+    nextCleanupSize = Math.max(100, trackedAttempts.size * 2);
   }
 
   function remove(key: string): void {
-    if (entries.delete(key)) listener?.(key, undefined);
+    if (trackedAttempts.delete(key)) listener?.(key, undefined);
   }
 
-  function notify(key: string, { name, claim, asked, fence, isHandedOver }: AttemptEntry): void {
+  function notify(key: string, { name, claim, asked, fence, isHandedOver }: TrackedAttempt): void {
     listener?.(key, isHandedOver ? undefined : { name, claim, asked, fence });
   }
 
-  const all = (): OpenAttempt[] => [...entries.values()].filter(({ isHandedOver }) => !isHandedOver);
+  const all = (): OpenAttempt[] => [...trackedAttempts.values()].filter(({ isHandedOver }) => !isHandedOver);
 
   return {
     /** Call this before each request. Returns the time since the attempt's first request. */
     asked(target: Target, claim: Claim, terms: AttemptTerms): number {
-      const key = entryKey(target.name, claim);
-      const existingEntry = entries.get(key);
-      if (existingEntry) return clock.now() - existingEntry.since;
+      const key = toAttemptKey(target.name, claim);
+      const existingAttempt = trackedAttempts.get(key);
+      if (existingAttempt) return clock.now() - existingAttempt.since;
       removeExpired();
-      const entry: AttemptEntry = {
+      const trackedAttempt: TrackedAttempt = {
         name: target.name,
         claim,
         asked: { target, terms },
         since: clock.now(),
         endsAt: Number.POSITIVE_INFINITY,
       };
-      entries.set(key, entry);
-      notify(key, entry);
+      trackedAttempts.set(key, trackedAttempt);
+      notify(key, trackedAttempt);
       return 0;
     },
     granted(name: string, claim: Claim, fence: number, remainingMs: number): void {
-      const key = entryKey(name, claim);
-      const previousEntry = entries.get(key);
+      const key = toAttemptKey(name, claim);
+      const previousAttempt = trackedAttempts.get(key);
       const now = clock.now();
-      const entry: AttemptEntry = {
+      const trackedAttempt: TrackedAttempt = {
         since: now,
-        ...previousEntry,
+        ...previousAttempt,
         name,
         claim,
         fence,
         endsAt: now + remainingMs,
       };
       // The service confirmed this grant, so it already knows the wait time.
-      entry.unreportedWaitMs = undefined;
-      entries.set(key, entry);
-      if (previousEntry?.fence !== fence) notify(key, entry);
+      trackedAttempt.unreportedWaitMs = undefined;
+      trackedAttempts.set(key, trackedAttempt);
+      if (previousAttempt?.fence !== fence) notify(key, trackedAttempt);
     },
     recordHandover(name: string, claim: Claim): void {
-      const key = entryKey(name, claim);
-      const entry = entries.get(key);
-      if (!entry || entry.isHandedOver) return;
-      entry.isHandedOver = true;
-      notify(key, entry);
+      const key = toAttemptKey(name, claim);
+      const trackedAttempt = trackedAttempts.get(key);
+      if (!trackedAttempt || trackedAttempt.isHandedOver) return;
+      trackedAttempt.isHandedOver = true;
+      notify(key, trackedAttempt);
     },
     queued: ({ attempt }: Claim, position: QueuePosition): void =>
       attemptListeners.get(attempt)?.onPlace?.(position),
@@ -129,12 +129,12 @@ export function createAttemptTracker(clock: Clock, listener?: OpenAttemptListene
     },
     /** Returns false if no open attempt has this nonce. */
     recordWakeUpGrant(nonce: string, fence: number): boolean {
-      for (const [key, entry] of entries) {
-        if (entry.asked?.terms.nonce !== nonce) continue;
-        entry.fence = fence;
-        entry.unreportedWaitMs ??= clock.now() - entry.since;
-        entry.endsAt = clock.now() + entry.asked.terms.ttlMs;
-        notify(key, entry);
+      for (const [key, trackedAttempt] of trackedAttempts) {
+        if (trackedAttempt.asked?.terms.nonce !== nonce) continue;
+        trackedAttempt.fence = fence;
+        trackedAttempt.unreportedWaitMs ??= clock.now() - trackedAttempt.since;
+        trackedAttempt.endsAt = clock.now() + trackedAttempt.asked.terms.ttlMs;
+        notify(key, trackedAttempt);
         return true;
       }
       return false;
@@ -144,32 +144,33 @@ export function createAttemptTracker(clock: Clock, listener?: OpenAttemptListene
      * request reports it to the service.
      */
     unreportedWaitMs(name: string, claim: Claim): number | undefined {
-      const entry = entries.get(entryKey(name, claim));
-      const waitedMs = entry?.unreportedWaitMs;
-      if (entry) entry.unreportedWaitMs = undefined;
+      const trackedAttempt = trackedAttempts.get(toAttemptKey(name, claim));
+      const waitedMs = trackedAttempt?.unreportedWaitMs;
+      if (trackedAttempt) trackedAttempt.unreportedWaitMs = undefined;
       return waitedMs === undefined ? undefined : Math.round(waitedMs);
     },
     extended(name: string, claim: Claim, remainingMs: number): void {
-      const key = entryKey(name, claim);
-      const entry = entries.get(key);
-      if (entry && remainingMs > 0) entry.endsAt = clock.now() + remainingMs;
+      const key = toAttemptKey(name, claim);
+      const trackedAttempt = trackedAttempts.get(key);
+      if (trackedAttempt && remainingMs > 0) trackedAttempt.endsAt = clock.now() + remainingMs;
       else remove(key);
     },
-    ended: (name: string, claim: Claim): void => remove(entryKey(name, claim)),
+    ended: (name: string, claim: Claim): void => remove(toAttemptKey(name, claim)),
     all,
-    hasOpenAttempts: (): boolean => [...entries.values()].some(({ endsAt }) => endsAt > clock.now()),
+    hasOpenAttempts: (): boolean => [...trackedAttempts.values()].some(({ endsAt }) => endsAt > clock.now()),
     /** Whether the page has released this attempt. If so, the attempt must not send more requests. */
-    isReleased: (claim: Claim): boolean => releasedKeys.has(entryKey("", claim)),
+    isReleased: (claim: Claim): boolean => releasedAttemptKeys.has(toAttemptKey("", claim)),
     /** Drops all attempts except `keptClaims` so the page can release them. Waiters find out on their next request. */
     abandon(keptClaims: readonly Claim[] = []): OpenAttempt[] {
-      const keptKeys = new Set(keptClaims.map((claim) => entryKey("", claim)));
-      const abandonedAttempts = all().filter(({ claim }) => !keptKeys.has(entryKey("", claim)));
+      const keptAttemptKeys = new Set(keptClaims.map((claim) => toAttemptKey("", claim)));
+      const abandonedAttempts = all().filter(({ claim }) => !keptAttemptKeys.has(toAttemptKey("", claim)));
       for (const { name, claim } of abandonedAttempts) {
-        releasedKeys.add(entryKey("", claim));
-        remove(entryKey(name, claim));
+        releasedAttemptKeys.add(toAttemptKey("", claim));
+        remove(toAttemptKey(name, claim));
       }
       // The oldest entries can be evicted, because those attempts have certainly noticed their release by now.
-      for (const key of releasedKeys) if (releasedKeys.size > MAX_RELEASED_KEYS) releasedKeys.delete(key);
+      for (const key of releasedAttemptKeys)
+        if (releasedAttemptKeys.size > MAX_RELEASED_ATTEMPTS) releasedAttemptKeys.delete(key);
       return abandonedAttempts;
     },
   };
@@ -181,22 +182,22 @@ const MAX_BEACON_BYTES = 60_000;
 export function cleanupCalls(openAttempts: readonly OpenAttempt[]): ServiceCall[] {
   const sortedAttempts = [...openAttempts].sort((a, b) => Number(!a.fence) - Number(!b.fence));
   const groupKey = (attempt: OpenAttempt) =>
-    attempt.fence ? entryKey("", attempt.claim) : attempt.asked?.terms;
-  return groupBy(sortedAttempts, groupKey).flatMap((group) => {
-    const [{ fence, claim, asked }] = group;
+    attempt.fence ? toAttemptKey("", attempt.claim) : attempt.asked?.terms;
+  return groupBy(sortedAttempts, groupKey).flatMap((attemptGroup) => {
+    const [{ fence, claim, asked }] = attemptGroup;
     if (fence)
       return releaseCalls(
-        group.map(({ name, fence = 0 }) => ({ name, fence })),
+        attemptGroup.map(({ name, fence = 0 }) => ({ name, fence })),
         claim,
       );
-    const targets = group.flatMap((attempt) => attempt.asked?.target ?? []);
-    return asked ? withdrawCalls(targets, claim, asked.terms) : [];
+    const lockTargets = attemptGroup.flatMap((attempt) => attempt.asked?.target ?? []);
+    return asked ? withdrawCalls(lockTargets, claim, asked.terms) : [];
   });
 }
 
-export function limitToBeaconSize(calls: readonly ServiceCall[]): ServiceCall[] {
+export function limitToBeaconSize(serviceCalls: readonly ServiceCall[]): ServiceCall[] {
   let remainingBytes = MAX_BEACON_BYTES;
-  return calls.filter(({ body = {} }) => {
+  return serviceCalls.filter(({ body = {} }) => {
     const bytes = countBytes(body);
     if (bytes > remainingBytes) return false;
     remainingBytes -= bytes;

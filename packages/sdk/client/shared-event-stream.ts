@@ -17,7 +17,7 @@ export class SharedStream {
   #watchConsumer: (StreamConsumer & { readonly names: readonly string[] }) | undefined;
   #streamController: AbortController | undefined;
   /** Resolves once the latest stream has ended and freed its slot. */
-  #streamEnded: Promise<void> = Promise.resolve();
+  #streamEndPromise: Promise<void> = Promise.resolve();
 
   constructor(readStream: ReadStream) {
     this.#readStream = readStream;
@@ -50,18 +50,18 @@ export class SharedStream {
     });
   }
 
-  /** @param register - Adds the consumer, or removes it when called without an argument. */
-  #addConsumer(signal: AbortSignal, register: (onEnd?: () => void) => void): Promise<void> {
+  /** @param setConsumer - Adds the consumer, or removes it when called without an argument. */
+  #addConsumer(signal: AbortSignal, setConsumer: (onEnd?: () => void) => void): Promise<void> {
     return new Promise((resolve) => {
       if (signal.aborted) return resolve();
       const onEnd = () => {
         unsubscribe();
-        register();
+        setConsumer();
         if (!this.#wakeUpConsumer && !this.#watchConsumer) this.#stop();
         resolve();
       };
       const unsubscribe = onAbort(signal, onEnd);
-      register(onEnd);
+      setConsumer(onEnd);
       this.#reopen();
     });
   }
@@ -72,14 +72,14 @@ export class SharedStream {
   }
 
   #reopen(): void {
-    const previousStreamEnded = this.#streamController && this.#streamEnded;
+    const previousEndPromise = this.#streamController && this.#streamEndPromise;
     this.#stop();
     this.#streamController = new AbortController();
-    this.#streamEnded = this.#run(this.#streamController.signal, previousStreamEnded);
+    this.#streamEndPromise = this.#runStream(this.#streamController.signal, previousEndPromise);
   }
 
-  async #run(signal: AbortSignal, previousStreamEnded: Promise<void> | undefined): Promise<void> {
-    if (previousStreamEnded) await previousStreamEnded;
+  async #runStream(signal: AbortSignal, previousEndPromise: Promise<void> | undefined): Promise<void> {
+    if (previousEndPromise) await previousEndPromise;
     if (signal.aborted) return;
     const { channel } = this.#wakeUpConsumer ?? {};
     const { names } = this.#watchConsumer ?? {};

@@ -6,14 +6,14 @@ import type { SharedStream } from "./shared-event-stream.ts";
 
 export function createWakeUpSubscriber(
   stream: SharedStream,
-  attempts: AttemptTracker,
+  attemptTracker: AttemptTracker,
   clock: Clock,
   timeoutMs: number,
 ): Subscribe {
   return createSubscribe(clock, timeoutMs, (channel, { ready, heard }, signal) =>
     stream.listen(
       channel,
-      { ready, heard: (message) => heard(filterReleasedGrant(attempts, message)) },
+      { ready, heard: (message) => heard(filterReleasedGrant(attemptTracker, message)) },
       signal,
     ),
   );
@@ -23,7 +23,7 @@ export function createWakeUpSubscriber(
  * Passes a wake-up message through, unless it grants a lease to an attempt that the page already released. In that
  * case, returns the "ask" message, which means poll again.
  */
-function filterReleasedGrant(attempts: AttemptTracker, message: string): string {
+function filterReleasedGrant(attemptTracker: AttemptTracker, message: string): string {
   const [type, nonce = "", fence] = message.split(" ");
-  return type !== "granted" || attempts.recordWakeUpGrant(nonce, Number(fence)) ? message : "ask";
+  return type !== "granted" || attemptTracker.recordWakeUpGrant(nonce, Number(fence)) ? message : "ask";
 }

@@ -47,7 +47,7 @@ export function createPageReporter(
   // Use a random name so other same-origin code can't acquire it.
   const webLockName = `holdfast:${[...clock.randomBytes(16)].join(".")}`;
   let releaseWebLock = () => {};
-  const reporterEnded = new Promise<void>((resolve) => {
+  const reporterEndPromise = new Promise<void>((resolve) => {
     releaseWebLock = resolve;
   });
   port.onmessage = ({ data }: MessageEvent<MessageToWorker>) => {
@@ -60,7 +60,7 @@ export function createPageReporter(
       .request(webLockName, () => {
         post({ watch: webLockName });
         resolve();
-        return reporterEnded;
+        return reporterEndPromise;
       })
       .catch(reject);
   });
@@ -101,7 +101,7 @@ export function watchWorker(client: Client): MessagePort {
 
   const post = (message: MessageToWorker) => port1.postMessage(message);
   const onShow = () => post({ isLeft: false });
-  const worker: WatchedWorker = ({ persisted, isLeft }) => {
+  const onPageUnload: WatchedWorker = ({ persisted, isLeft }) => {
     post({ lost: true, isLeft });
     // Listen for `pageshow` directly, because the page's client may close before the page is restored.
     if (isLeft) addEventListener("pageshow", onShow, { once: true });
@@ -114,10 +114,11 @@ export function watchWorker(client: Client): MessagePort {
    * meantime.
    */
   const releaseAll = async () => {
-    const entries = [...openAttempts];
-    await internals.send(entries.map(([, attempt]) => attempt)).catch(() => {});
-    for (const [key, attempt] of entries) if (openAttempts.get(key) === attempt) openAttempts.delete(key);
-    if (openAttempts.size === 0) internals.workers.delete(worker);
+    const attemptsToRelease = [...openAttempts];
+    await internals.send(attemptsToRelease.map(([, attempt]) => attempt)).catch(() => {});
+    for (const [key, attempt] of attemptsToRelease)
+      if (openAttempts.get(key) === attempt) openAttempts.delete(key);
+    if (openAttempts.size === 0) internals.workers.delete(onPageUnload);
   };
   port1.onmessage = ({ data }: MessageEvent<MessageFromWorker>) => {
     internals.prepare();
@@ -127,7 +128,7 @@ export function watchWorker(client: Client): MessagePort {
         void releaseAll();
       });
     if ("end" in data) {
-      internals.workers.delete(worker);
+      internals.workers.delete(onPageUnload);
       port1.close();
     }
     if (!("key" in data)) return;
@@ -136,6 +137,6 @@ export function watchWorker(client: Client): MessagePort {
     // A report can arrive after the worker has terminated, so release that attempt too.
     if (hasWorkerEnded && data.open) void releaseAll();
   };
-  internals.workers.add(worker);
+  internals.workers.add(onPageUnload);
   return port2;
 }

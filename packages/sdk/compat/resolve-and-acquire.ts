@@ -32,29 +32,32 @@ export type LockSource<Locks extends Mutexes = Mutexes> = Locks | Store | RestEn
  */
 export function resolveLocks<Locks extends Mutexes>(
   className: string,
-  source: LockSource<Locks>,
+  clientOrStore: LockSource<Locks>,
   createLockClient: (apiName: string, options: LocksOptions) => Locks,
 ): Locks {
-  const sourceObject = Object(source) as Partial<Locks & Store & RestEndpoint & UpstashClientInternals>;
-  if (typeof sourceObject.acquire === "function" && typeof sourceObject.tryAcquire === "function")
-    return source as Locks;
-  if (typeof sourceObject.run === "function") return createLockClient(className, { store: source as Store });
-  const { baseUrl, headers } = sourceObject.client ?? {};
+  const clientObject = Object(clientOrStore) as Partial<
+    Locks & Store & RestEndpoint & UpstashClientInternals
+  >;
+  if (typeof clientObject.acquire === "function" && typeof clientObject.tryAcquire === "function")
+    return clientOrStore as Locks;
+  if (typeof clientObject.run === "function")
+    return createLockClient(className, { store: clientOrStore as Store });
+  const { baseUrl, headers } = clientObject.client ?? {};
   const token = /^Bearer (.+)$/.exec(headers?.authorization ?? "")?.[1];
   // An `@upstash/redis` client created without credentials (during a build, for example) has an empty URL and the
   // literal token "undefined". Treat that token as missing.
-  if (typeof sourceObject.pipeline === "function" && baseUrl !== undefined)
+  if (typeof clientObject.pipeline === "function" && baseUrl !== undefined)
     return createLockClient(className, {
       store: restStore({ url: baseUrl, token: token === "undefined" ? "" : token }),
     });
-  if ("url" in sourceObject || "token" in sourceObject)
+  if ("url" in clientObject || "token" in clientObject)
     return createLockClient(className, {
-      store: restStore({ url: sourceObject.url, token: sourceObject.token }),
+      store: restStore({ url: clientObject.url, token: clientObject.token }),
     });
   throw wrongClient(
     `${className} needs a configured @upstash/redis client, { url, token }, a lock client, or a store like ` +
       "upstashStore(client) from holdfast/upstash or ioredisStore(client) from holdfast/redis",
-    source,
+    clientOrStore,
   );
 }
 

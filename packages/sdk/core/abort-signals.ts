@@ -33,7 +33,7 @@ export function combineSignals(...signals: readonly (AbortSignal | undefined)[])
   stop(): void;
 } {
   const controller = new AbortController();
-  const unsubscribes = signals.map((signal) => {
+  const unsubscribeFns = signals.map((signal) => {
     const abort = () => abortWith(controller, signal?.reason);
     if (signal?.aborted) abort();
     return onAbort(signal, abort);
@@ -41,7 +41,7 @@ export function combineSignals(...signals: readonly (AbortSignal | undefined)[])
   return {
     signal: polyfillSignal(controller.signal),
     stop() {
-      for (const unsubscribe of unsubscribes) unsubscribe();
+      for (const unsubscribe of unsubscribeFns) unsubscribe();
     },
   };
 }

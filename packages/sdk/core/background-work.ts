@@ -85,7 +85,7 @@ function unboundWaitUntilWarning(apiName: string): string {
 }
 
 /** Vercel and other Next.js hosts expose the current request's `waitUntil` under these global symbols. */
-const REQUEST_CONTEXTS = [
+const REQUEST_CONTEXT_SYMBOLS = [
   /* @__PURE__ */ Symbol.for("@vercel/request-context"),
   /* @__PURE__ */ Symbol.for("@next/request-context"),
 ];
@@ -104,9 +104,9 @@ interface PlatformGlobals {
 
 function findWaitUntil(): WaitUntil | undefined {
   const globals = globalThis as unknown as PlatformGlobals;
-  const contexts = REQUEST_CONTEXTS.map((symbol) => globals[symbol]?.get?.());
-  const host = [...contexts, globals.Netlify?.context, globals.EdgeRuntime].find(
+  const requestContexts = REQUEST_CONTEXT_SYMBOLS.map((symbol) => globals[symbol]?.get?.());
+  const waitUntilHost = [...requestContexts, globals.Netlify?.context, globals.EdgeRuntime].find(
     (candidate) => candidate?.waitUntil,
   );
-  return host?.waitUntil?.bind(host);
+  return waitUntilHost?.waitUntil?.bind(waitUntilHost);
 }

@@ -34,8 +34,8 @@ function rejectOldRuntime(): never {
   throw invalid("this runtime has no performance.now(). For a Worker, upgrade to wrangler 3.66 or later.");
 }
 
-const platformNow = globalThis.performance?.now;
-const platformDateNow = Date.now;
+const originalPerformanceNow = globalThis.performance?.now;
+const originalDateNow = Date.now;
 
 /**
  * Reads the wall clock for measuring elapsed time. If a test mocks `Date` but not `performance`, this uses the real
@@ -43,7 +43,7 @@ const platformDateNow = Date.now;
  */
 function wallTime(clock: Clock): number {
   const usesSystemWallClock = clock.wall === systemClock.wall;
-  return usesSystemWallClock && performance.now === platformNow ? platformDateNow() : clock.wall();
+  return usesSystemWallClock && performance.now === originalPerformanceNow ? originalDateNow() : clock.wall();
 }
 
 /** Bytes to buffer at a time. Each `getRandomValues` call takes microseconds regardless of length. */
@@ -155,7 +155,7 @@ export function elapsedMs(clock: Clock, from: Instant): number {
 /** The maximum difference between the local and server clock rates that leases tolerate. */
 const DRIFT_FACTOR = 0.01;
 /** Allows 1 ms for the server, which counts whole milliseconds, and 1 ms for local timers. */
-const ROUNDING_MS = 2;
+const ROUNDING_MARGIN_MS = 2;
 
 /** The shortest local time in which `ms` can have passed on the server. */
 export function minusDrift(ms: number): number {
@@ -168,7 +168,7 @@ export function minusDrift(ms: number): number {
  * later. As in Redlock: validity = TTL − elapsed − drift.
  */
 export function leaseValidityMs(remainingMs: number): number {
-  return minusDrift(remainingMs) - ROUNDING_MS;
+  return minusDrift(remainingMs) - ROUNDING_MARGIN_MS;
 }
 
 export interface Deadline {
@@ -184,6 +184,6 @@ const TRIES_PER_LEASE = 3;
 const ASSUMED_ROUND_TRIP_MS = 500;
 
 /** Per-request timeout: a third of the lease, but at least one round trip if the lease is long enough. */
-export function requestTimeoutMs(leaseMs: number): number {
-  return Math.max(leaseMs / TRIES_PER_LEASE, Math.min(leaseMs, ASSUMED_ROUND_TRIP_MS));
+export function requestTimeoutMs(leaseDurationMs: number): number {
+  return Math.max(leaseDurationMs / TRIES_PER_LEASE, Math.min(leaseDurationMs, ASSUMED_ROUND_TRIP_MS));
 }

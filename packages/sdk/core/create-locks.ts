@@ -26,13 +26,13 @@ import { buildMutexes, type Mutexes } from "./kinds/mutexes.ts";
 import { createReadWriteLock, type ReadWriteLock } from "./kinds/read-write-lock.ts";
 import { createSemaphore, type Semaphore } from "./kinds/semaphore.ts";
 import {
+  runTransaction,
   type TransactionFunction,
   type TransactionOptions,
   type TransactionResult,
-  transaction,
 } from "./kinds/transaction.ts";
 import { type AcquireOptions, parseOptions } from "./lease/acquire-options.ts";
-import { type AdoptOptions, adopt } from "./lease/adopt.ts";
+import { type AdoptOptions, adoptLease } from "./lease/adopt.ts";
 import type { Lease } from "./lease/lease.ts";
 import { checkName } from "./lock-names-and-keys.ts";
 import { WakeUpStream } from "./queue/wake-up-stream.ts";
@@ -174,13 +174,13 @@ const CONNECTION_KEYS = [
 ];
 
 function buildLocks(connection: Connection, options: ClientOptions): Locks {
-  const context = createClientContext(connection, options);
-  const { clock, subscribe } = context;
+  const clientContext = createClientContext(connection, options);
+  const { clock, subscribe } = clientContext;
   connection.revocable?.(() => {
-    for (const lease of context.current.manager.ownLeases()) lease.revoke({ isClosing: false });
+    for (const lease of clientContext.current.manager.ownLeases()) lease.revoke({ isClosing: false });
   });
   connection.closable?.((keepRunningLeases) => {
-    const { manager } = context.current;
+    const { manager } = clientContext.current;
     for (const lease of manager.ownLeases().filter(({ storesResult }) => !storesResult)) {
       lease.askToStop();
       if (lease.followers.size === 0 && !(keepRunningLeases && lease.openWork > 0))
@@ -189,54 +189,57 @@ function buildLocks(connection: Connection, options: ClientOptions): Locks {
     return manager.ownLeases().map(({ terms }) => terms.claim);
   });
   return {
-    ...buildMutexes(context),
+    ...buildMutexes(clientContext),
     readWrite(name) {
       checkName(name);
-      return createReadWriteLock(context, name);
+      return createReadWriteLock(clientContext, name);
     },
     semaphore(name, options) {
       checkName(name);
-      return createSemaphore(context, name, options);
+      return createSemaphore(clientContext, name, options);
     },
     election(name) {
       checkName(name);
-      return createElection(context, name);
+      return createElection(clientContext, name);
     },
     latch(name, options) {
       checkName(name);
-      const wakeUps = perRequest(() => new WakeUpStream(clock, subscribe, latchChannel(name)));
-      return createLatch(context, wakeUps, name, options);
+      const getWakeUpStream = perRequest(() => new WakeUpStream(clock, subscribe, latchChannel(name)));
+      return createLatch(clientContext, getWakeUpStream, name, options);
     },
-    async acquireAll(names, input) {
+    async acquireAll(names, inputOptions) {
       const sortedNames = checkNames(names);
-      return context.closeController.run(parseOptions(input, context.defaults, false), (options) =>
-        context.backgroundReleases.after(sortedNames, options.signal, () =>
-          acquireAll(context.current, sortedNames, options),
-        ),
+      return clientContext.closeController.run(
+        parseOptions(inputOptions, clientContext.defaults, false),
+        (options) =>
+          clientContext.backgroundReleases.after(sortedNames, options.signal, () =>
+            acquireAll(clientContext.current, sortedNames, options),
+          ),
       );
     },
-    transaction: (locks, reads, fn, input) => transaction(context, locks, reads, fn, input),
+    transaction: (locks, reads, fn, inputOptions) =>
+      runTransaction(clientContext, locks, reads, fn, inputOptions),
     async inspect(name) {
       checkName(name);
-      const reply = await context.backgroundReleases.after([name], undefined, () =>
-        context.commands.inspect(name, INSPECT_LIMIT, {}),
+      const reply = await clientContext.backgroundReleases.after([name], undefined, () =>
+        clientContext.commands.inspect(name, INSPECT_LIMIT, {}),
       );
       return toInspection(name, reply, clock.wall());
     },
-    list: async (options) => listLockPage(context.commands, clock, options),
+    list: async (options) => listLockPage(clientContext.commands, clock, options),
     async forceRelease(name, options = {}) {
       checkName(name);
       const { fence } = checkKnown(options, ["fence"], "forceRelease option");
       if (fence !== undefined) checkWhole("fence", fence, 1, Number.MAX_SAFE_INTEGER);
-      return context.backgroundReleases.after([name], undefined, () =>
-        context.commands.forceRelease(name, randomToken(clock), {}, fence?.toString()),
+      return clientContext.backgroundReleases.after([name], undefined, () =>
+        clientContext.commands.forceRelease(name, randomToken(clock), {}, fence?.toString()),
       );
     },
     adopt(json, options) {
       // Reject `renew` after `close()`, because nothing would stop the renewal. A closed client can still adopt a lease
       // without `renew`, so that in-flight requests can finish.
-      if (options?.renew) context.closeController.check();
-      return adopt(context.current.manager, json, options);
+      if (options?.renew) clientContext.closeController.check();
+      return adoptLease(clientContext.current.manager, json, options);
     },
   };
 }

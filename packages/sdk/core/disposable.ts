@@ -3,14 +3,14 @@
  * not define it until later.
  */
 export function makeDisposable<T extends object>(
-  target: T,
+  resource: T,
   dispose: () => Promise<void>,
 ): T & AsyncDisposable {
-  if (Symbol.asyncDispose && !(Symbol.asyncDispose in target))
-    Object.defineProperty(target, Symbol.asyncDispose, {
+  if (Symbol.asyncDispose && !(Symbol.asyncDispose in resource))
+    Object.defineProperty(resource, Symbol.asyncDispose, {
       value: dispose,
       configurable: true,
       enumerable: true,
     });
-  return target as T & AsyncDisposable;
+  return resource as T & AsyncDisposable;
 }

@@ -10,13 +10,13 @@ const UNSAFE_CHARS = /[%{}\s\p{Cc}\p{Cs}]/gu;
  * Matches names that need no escaping, so they can skip `UNSAFE_CHARS`. That regex is slower than building the rest of
  * the key.
  */
-const SAFE_NAME = /^[\w.:/-]*$/;
+const SAFE_NAME_PATTERN = /^[\w.:/-]*$/;
 
 /**
  * Escapes each unsafe UTF-16 code unit as `%` plus four hex digits. Escapes are fixed-length, so names never collide.
  */
 export function encodeName(name: string): string {
-  if (SAFE_NAME.test(name)) return name;
+  if (SAFE_NAME_PATTERN.test(name)) return name;
   return name.replace(UNSAFE_CHARS, (codeUnit) => `%${codeUnit.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
@@ -39,7 +39,7 @@ export function checkName(name: unknown): asserts name is string {
     throw invalid(`a lock name must be at most ${MAX_NAME_LENGTH} UTF-16 code units, not ${name.length}.`);
 }
 
-export const NAMESPACE_RULE = "1 to 64 characters from A-Z a-z 0-9 _ . : -";
+export const NAMESPACE_FORMAT_TEXT = "1 to 64 characters from A-Z a-z 0-9 _ . : -";
 
 export function isNamespace(value: unknown): value is string {
   return typeof value === "string" && /^[\w.:-]{1,64}$/.test(value);
@@ -47,7 +47,7 @@ export function isNamespace(value: unknown): value is string {
 
 /** Throws `invalid-argument` unless the namespace is 1 to 64 characters from A-Z a-z 0-9 _ . : - */
 export function checkNamespace(namespace: unknown): asserts namespace is string {
-  if (!isNamespace(namespace)) throw invalid(`namespace must be ${NAMESPACE_RULE}`);
+  if (!isNamespace(namespace)) throw invalid(`namespace must be ${NAMESPACE_FORMAT_TEXT}`);
 }
 
 /** @throws HoldfastError `invalid-argument` if the `locks.list` prefix or cursor is invalid. */
@@ -71,18 +71,18 @@ export function buildLockKeys(namespace: string, name: string): string[] {
  * Returns the keys that mark the attempt as canceled, one per lock. If a script uses these keys, pass them in KEYS
  * after the keys from `buildLockKeys`. Under Upstash's key locking, a script can't access a key that isn't in KEYS.
  */
-export function cancellationKeys(namespace: string, names: readonly string[], attempt: string): string[] {
-  return names.map((name) => `${buildLockKeys(namespace, name).at(-1)}:${attempt}`);
+export function cancellationKeys(namespace: string, names: readonly string[], attemptId: string): string[] {
+  return names.map((name) => `${buildLockKeys(namespace, name).at(-1)}:${attemptId}`);
 }
 
 /** The key that stores the result of an attempt's write (`lib/write-once.lua`). Passed last in KEYS. */
-export function receiptKey(namespace: string, name: string, attempt: string): string {
-  return `${buildLockKeys(namespace, name)[0]}:receipt:${attempt}`;
+export function writeReceiptKey(namespace: string, name: string, attemptId: string): string {
+  return `${buildLockKeys(namespace, name)[0]}:receipt:${attemptId}`;
 }
 
 export const KEYS_PER_NAME = 5;
 
-export function keyPattern(namespace: string, prefix: string): string {
+export function lockKeyScanPattern(namespace: string, prefix: string): string {
   const keyPrefix = `${namespace}:{${encodeName(prefix)}`;
   return `${keyPrefix.replace(/[*?[\]\\]/g, "\\$&")}*}`;
 }

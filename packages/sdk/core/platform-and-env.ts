@@ -10,7 +10,7 @@ interface RuntimeGlobals {
 }
 
 /** False in Deno 1, which Supabase runs with `deno_version = 1`. */
-export function hasProcess(): boolean {
+export function hasProcessGlobal(): boolean {
   return (globalThis as RuntimeGlobals).process !== undefined;
 }
 

@@ -8,21 +8,21 @@ const MAX_CACHED_REQUESTS = 3;
  * them. A client reused across requests therefore needs new ones each time. Values are created lazily because Workers
  * don't allow random numbers or timers outside a request.
  */
-export function perRequest<T>(create: () => T): () => T {
+export function perRequest<T>(createValue: () => T): () => T {
   if (!isWorkerd()) {
     let sharedValue: T | undefined;
     return () => {
-      sharedValue ??= create();
+      sharedValue ??= createValue();
       return sharedValue;
     };
   }
   let cache: readonly { readonly isCurrent: () => boolean; readonly value: T }[] = [];
   return () => {
-    const currentEntry = cache.find(({ isCurrent }) => isCurrent());
-    if (currentEntry) return currentEntry.value;
-    const entry = { isCurrent: createRequestCheck(), value: create() };
-    cache = [entry, ...cache.slice(0, MAX_CACHED_REQUESTS - 1)];
-    return entry.value;
+    const currentRequestEntry = cache.find(({ isCurrent }) => isCurrent());
+    if (currentRequestEntry) return currentRequestEntry.value;
+    const cacheEntry = { isCurrent: createSameRequestCheck(), value: createValue() };
+    cache = [cacheEntry, ...cache.slice(0, MAX_CACHED_REQUESTS - 1)];
+    return cacheEntry.value;
   };
 }
 
@@ -37,7 +37,7 @@ export function isWorkerd(): boolean {
   return (globalThis as WorkerGlobals).WebSocketPair !== undefined;
 }
 
-function createRequestCheck(): () => boolean {
+function createSameRequestCheck(): () => boolean {
   const { WebSocketPair } = globalThis as unknown as Required<WorkerGlobals>;
   // Accessing a socket from another request throws synchronously.
   const socket = new WebSocketPair()[0];

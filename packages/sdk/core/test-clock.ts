@@ -1,10 +1,10 @@
 import { type Clock, systemClock } from "./clock.ts";
 
-export interface CountingClock extends Clock {
+export interface TimerCountingClock extends Clock {
   readonly pending: number;
 }
 
-export function countingClock(): CountingClock {
+export function createTimerCountingClock(): TimerCountingClock {
   const pendingTimers = new Set<unknown>();
   return {
     ...systemClock,

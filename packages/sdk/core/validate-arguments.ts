@@ -3,17 +3,17 @@ import { MAX_METADATA_LENGTH } from "./argument-limits.ts";
 import { invalid } from "./errors.ts";
 
 /** @throws HoldfastError `invalid-argument` unless `value` is an object, and not an array. */
-export function checkObject(value: unknown, label: string): void {
+export function checkObject(value: unknown, optionLabel: string): void {
   if (typeof value !== "object" || value === null || Array.isArray(value))
-    throw invalid(`${label}s must be an object.`);
+    throw invalid(`${optionLabel}s must be an object.`);
 }
 
 /** @throws HoldfastError `invalid-argument` unless `value` is an object with known keys only. */
-export function checkKnown<T extends object>(value: T, knownKeys: readonly string[], label: string): T {
-  checkObject(value, label);
+export function checkKnown<T extends object>(value: T, knownKeys: readonly string[], optionLabel: string): T {
+  checkObject(value, optionLabel);
   for (const key of Object.keys(value))
     if (!knownKeys.includes(key))
-      throw invalid(`unknown ${label} ${JSON.stringify(key)}; valid: ${knownKeys.join(", ")}.`);
+      throw invalid(`unknown ${optionLabel} ${JSON.stringify(key)}; valid: ${knownKeys.join(", ")}.`);
   return value;
 }
 
@@ -23,18 +23,18 @@ export function checkWhole(
   value: unknown,
   min: number,
   max: number,
-  unit = "",
-  hint = "",
+  unitSuffix = "",
+  rangeHint = "",
 ): number {
   if (typeof value === "number" && Number.isSafeInteger(value) && value >= min && value <= max) return value;
   throw invalid(
-    `${name} must be a whole number${unit} from ${min} to ${max}${hint}, not ${describeValue(value)}.`,
+    `${name} must be a whole number${unitSuffix} from ${min} to ${max}${rangeHint}, not ${describeValue(value)}.`,
   );
 }
 
 /** Same as `checkWhole`, for a duration in milliseconds. */
-export function checkMs(name: string, value: unknown, min: number, max: number, hint = ""): number {
-  return checkWhole(name, value, min, max, " of milliseconds", hint);
+export function checkMs(name: string, value: unknown, min: number, max: number, rangeHint = ""): number {
+  return checkWhole(name, value, min, max, " of milliseconds", rangeHint);
 }
 
 /** @throws HoldfastError `invalid-argument` unless `value` is a boolean. */

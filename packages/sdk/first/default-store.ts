@@ -10,9 +10,9 @@ let cachedDefaultStore:
  * Reusing the store lets concurrent `isFirst` calls share requests, which matters because a Worker can send only 50.
  */
 export function reuseDefaultStore(newStore: Store, env: object = processEnv()): Store {
-  const database = findDatabase(env);
-  if (!database) return newStore;
-  const settings = `${database.url} ${database.token} ${readNamespace(env)}`;
+  const databaseCredentials = findDatabase(env);
+  if (!databaseCredentials) return newStore;
+  const settings = `${databaseCredentials.url} ${databaseCredentials.token} ${readNamespace(env)}`;
   if (cachedDefaultStore?.env !== env || cachedDefaultStore.settings !== settings)
     cachedDefaultStore = { env, settings, store: newStore };
   return cachedDefaultStore.store;

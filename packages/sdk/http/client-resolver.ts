@@ -2,7 +2,7 @@ import { invalid } from "../core/errors.ts";
 import type { Store } from "../core/store/store.ts";
 import { wrongClient } from "../core/store/wrong-client-error.ts";
 
-type WaitUntil = (work: Promise<unknown>) => void;
+type WaitUntil = (backgroundPromise: Promise<unknown>) => void;
 
 /** Options that select the database. Callbacks receive the handler's arguments. */
 export interface ConnectionOptions<Args extends readonly unknown[]> {
@@ -51,7 +51,7 @@ export function createClientResolver<Args extends readonly unknown[], T>(
   apiName: string,
   options: ConnectionOptions<Args>,
   createClient: (apiName: string, options: ClientOptions) => T,
-): (args: Args, platform: PlatformContext) => T {
+): (args: Args, platformContext: PlatformContext) => T {
   const { store, env, namespace, waitUntil } = options;
   const commonOptions = { ...(namespace !== undefined && { namespace }), ...(waitUntil && { waitUntil }) };
   const sharedClients = new WeakMap<object, T>();
@@ -65,17 +65,25 @@ export function createClientResolver<Args extends readonly unknown[], T>(
       createClient(apiName, { store: store as Store, ...commonOptions }),
     );
 
-  function resolveStoreOptions(args: Args, platform: PlatformContext): Pick<ClientOptions, "store" | "env"> {
+  function resolveStoreOptions(
+    args: Args,
+    platformContext: PlatformContext,
+  ): Pick<ClientOptions, "store" | "env"> {
     if (store !== undefined)
       return { store: checkStore(apiName, typeof store === "function" ? store(...args) : store) };
-    const envVariables: object | undefined = typeof env === "function" ? env(...args) : (env ?? platform.env);
+    const envVariables: object | undefined =
+      typeof env === "function" ? env(...args) : (env ?? platformContext.env);
     return envVariables === undefined ? {} : { env: envVariables };
   }
 
-  return (args, platform) => {
-    const storeOptions = resolveStoreOptions(args, platform);
-    if (platform.waitUntil)
-      return createClient(apiName, { ...storeOptions, waitUntil: platform.waitUntil, ...commonOptions });
+  return (args, platformContext) => {
+    const storeOptions = resolveStoreOptions(args, platformContext);
+    if (platformContext.waitUntil)
+      return createClient(apiName, {
+        ...storeOptions,
+        waitUntil: platformContext.waitUntil,
+        ...commonOptions,
+      });
     const cacheKey = storeOptions.store ?? storeOptions.env ?? options;
     const client =
       sharedClients.get(cacheKey) ?? createClient(apiName, { ...storeOptions, ...commonOptions });

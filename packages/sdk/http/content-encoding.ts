@@ -4,10 +4,11 @@ import type { Bytes } from "./body-streams.ts";
 
 /** Whether `Accept-Encoding` allows an encoding. A missing header allows none. */
 export function acceptsEncoding(header: string | null, encoding: string): boolean {
-  const entries = (header ?? "").toLowerCase().replaceAll(/\s/g, "").split(",");
-  const entryFor = (name: string) => entries.find((entry) => entry.split(";")[0] === name);
-  const entry = entryFor(encoding) ?? entryFor("*");
-  return entry !== undefined && !/;q=0(\.0*)?$/.test(entry);
+  const encodingEntries = (header ?? "").toLowerCase().replaceAll(/\s/g, "").split(",");
+  const findEncodingEntry = (name: string) =>
+    encodingEntries.find((encodingEntry) => encodingEntry.split(";")[0] === name);
+  const matchingEntry = findEncodingEntry(encoding) ?? findEncodingEntry("*");
+  return matchingEntry !== undefined && !/;q=0(\.0*)?$/.test(matchingEntry);
 }
 
 type Zlib = Partial<Record<string, (bytes: Bytes) => Bytes>>;
@@ -25,7 +26,7 @@ const ZLIB_METHODS: Partial<Record<string, string>> = {
 export async function decompress(bytes: Bytes, encoding: string): Promise<Bytes | undefined> {
   try {
     const zlibMethod = ZLIB_METHODS[encoding];
-    if (zlibMethod) return nodeZlib()?.[zlibMethod]?.(bytes);
+    if (zlibMethod) return loadNodeZlib()?.[zlibMethod]?.(bytes);
     const decompressedStream = new Blob([bytes])
       .stream()
       .pipeThrough(new DecompressionStream(encoding as "gzip"));
@@ -36,7 +37,7 @@ export async function decompress(bytes: Bytes, encoding: string): Promise<Bytes 
 }
 
 /** Avoids an import, which would break bundles for other runtimes. */
-function nodeZlib(): Zlib | undefined {
+function loadNodeZlib(): Zlib | undefined {
   const { process } = globalThis as { process?: { getBuiltinModule?(name: string): unknown } };
   return process?.getBuiltinModule?.("node:zlib") as Zlib | undefined;
 }

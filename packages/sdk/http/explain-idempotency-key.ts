@@ -38,48 +38,48 @@ export async function explainKey(
   key: string,
   { withResult = false } = {},
 ): Promise<ExplainedKey | undefined> {
-  let record: TaskRecord | null | undefined;
+  let keyRecord: TaskRecord | null | undefined;
   const look: CronCommands["look"] = async (request, options) => {
     let reply = await commands.look(request, options);
     // The lock service includes an outline of the response even if results weren't requested. Databases and legacy
     // versions of the service don't, so in that case, request the full response.
     if (!request.results && lacksStoredResponse(key, reply.records[0]))
       reply = await commands.look({ ...request, results: true }, options);
-    [record] = reply.records;
+    [keyRecord] = reply.records;
     return reply;
   };
-  const report = await inspectKey({ look }, key, { withResult });
-  if (!report || !record) return undefined;
-  const explanation = { ...report, meaning: STATE_DESCRIPTIONS[report.state] };
-  if (report.state === "interrupted" && mayBeRequestKey(key))
-    return { ...report, meaning: INTERRUPTED_DESCRIPTION };
-  if (report.state !== "remembered") return explanation;
-  const isResultDropped = lacksStoredResponse(key, record) && !record.remembered;
-  const summary = isResultDropped ? TOO_LARGE_RESPONSE : summarizeResponse(key, record.result);
+  const keyReport = await inspectKey({ look }, key, { withResult });
+  if (!keyReport || !keyRecord) return undefined;
+  const explanation = { ...keyReport, meaning: STATE_DESCRIPTIONS[keyReport.state] };
+  if (keyReport.state === "interrupted" && mayBeRequestKey(key))
+    return { ...keyReport, meaning: INTERRUPTED_DESCRIPTION };
+  if (keyReport.state !== "remembered") return explanation;
+  const isResultDropped = lacksStoredResponse(key, keyRecord) && !keyRecord.remembered;
+  const responseSummary = isResultDropped ? TOO_LARGE_RESPONSE : summarizeResponse(key, keyRecord.result);
   return {
     ...explanation,
-    ...(summary && (await explainRetry(summary))),
-    ...(report.result && {
-      readable: await toReadableResult(report.result, record.once?.resultTypes, summary),
+    ...(responseSummary && (await explainRetry(responseSummary))),
+    ...(keyReport.result && {
+      readable: await toReadableResult(keyReport.result, keyRecord.once?.resultTypes, responseSummary),
     }),
   };
 }
 
-function lacksStoredResponse(key: string, record: TaskRecord | null | undefined): boolean {
-  return mayBeRequestKey(key) && record?.state === "succeeded" && record.result === null;
+function lacksStoredResponse(key: string, keyRecord: TaskRecord | null | undefined): boolean {
+  return mayBeRequestKey(key) && keyRecord?.state === "succeeded" && keyRecord.result === null;
 }
 
 async function explainRetry(
-  summary: ResponseSummary,
+  responseSummary: ResponseSummary,
 ): Promise<Pick<ExplainedKey, "state" | "meaning" | "retryStatus">> {
   try {
-    const { status } = await replayDecompressed({ ...summary, headers: [] });
+    const { status } = await replayDecompressed({ ...responseSummary, headers: [] });
     const meaning = `A retry skips the handler and gets the stored response (status ${status}).`;
     return { state: "remembered", retryStatus: status, meaning };
   } catch (error) {
     if (!(error instanceof Problem)) throw error;
     return {
-      state: summary.notKept === "interrupted" ? "interrupted" : "remembered",
+      state: responseSummary.notKept === "interrupted" ? "interrupted" : "remembered",
       retryStatus: error.status,
       meaning: `A retry skips the handler and gets status ${error.status}: "${error.message}"`,
     };
@@ -87,8 +87,8 @@ async function explainRetry(
 }
 
 /** Omits `Accept-Encoding` so a compressed body is decompressed. */
-function replayDecompressed(stored: StoredResponse): Promise<Response> {
-  return replayResponse(stored, { headers: new Headers() });
+function replayDecompressed(storedResponse: StoredResponse): Promise<Response> {
+  return replayResponse(storedResponse, { headers: new Headers() });
 }
 
 const REDACTED_MESSAGE =
@@ -97,13 +97,13 @@ const REDACTED_MESSAGE =
 async function toReadableResult(
   json: string,
   resultTypes: string | undefined,
-  summary: ResponseSummary | undefined,
+  responseSummary: ResponseSummary | undefined,
 ): Promise<ReadableResult> {
   try {
     const { status, headers, redacted } = JSON.parse(json);
-    if (summary && redacted) return { text: REDACTED_MESSAGE };
+    if (responseSummary && redacted) return { text: REDACTED_MESSAGE };
     const result = decodeResult(json, resultTypes);
-    const response = summary ? await replayDecompressed(result as StoredResponse) : result;
+    const response = responseSummary ? await replayDecompressed(result as StoredResponse) : result;
     if (!isResponse(response) || response.body === null) return { text: json };
     const body = new TextDecoder("utf-8", { fatal: true }).decode(await response.arrayBuffer());
     return { text: JSON.stringify({ status, headers }), body };

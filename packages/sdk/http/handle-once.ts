@@ -4,24 +4,24 @@ import { hasCode } from "../core/errors.ts";
 import type { OnceCall } from "../once/options.ts";
 import type { OnceOutcome, OnceRun } from "../once/outcome-types.ts";
 import { withResolvers } from "../runs/promise-with-resolvers.ts";
-import { commit, settleClaim, shouldRemember } from "./commit-claim.ts";
+import { commit, finalizeKeyClaim, shouldStoreResponse } from "./commit-claim.ts";
 import {
+  attachKeyClaim,
   type Claim,
   combineRememberFns,
-  type GrantedClaim,
-  setGrantedClaim,
+  type GrantedKeyClaim,
 } from "./idempotency-key-claim.ts";
 import { findResponseOrReleaseKey } from "./idempotency-key-reuse.ts";
 import type { CheckedOptions } from "./idempotency-options.ts";
 import { isLegacyFingerprintMismatch } from "./legacy.ts";
-import { hasSibling } from "./nested-wrappers.ts";
-import { Problem, problemFor, responseIfDisconnected } from "./problem-details.ts";
-import type { Fingerprints } from "./request-fingerprint.ts";
+import { hasSiblingWrapper } from "./nested-wrappers.ts";
+import { Problem, responseIfDisconnected, toHttpProblem } from "./problem-details.ts";
+import type { RequestFingerprints } from "./request-fingerprint.ts";
 import type { RequestHead } from "./request-head-and-body.ts";
 import {
   allowsRerunIfInterrupted,
+  type OutcomeToStore,
   type ResponseStorageRules,
-  type StoredOutcome,
 } from "./response-storage-rules.ts";
 import { waitBriefly, withTimeout } from "./response-timeouts.ts";
 import type { IdempotentRun } from "./run.ts";
@@ -40,12 +40,12 @@ export interface RequestHandler {
   /** If the request has a response before the handler starts, an upstream timeout sent it. */
   hasResponded?(): boolean;
   /** Called at most once, and only if the key is free. */
-  start(run: IdempotentRun, rules: ResponseStorageRules, grantedClaim: GrantedClaim): TrackedHandler;
+  start(run: IdempotentRun, rules: ResponseStorageRules, grantedClaim: GrantedKeyClaim): TrackedHandler;
 }
 
 export interface TrackedHandler {
   /** Resolves to what to store for the key. Never rejects, because an error would release the key. */
-  readonly verdict: Promise<StoredOutcome>;
+  readonly verdict: Promise<OutcomeToStore>;
   /** Resolves if the client needs a response before the verdict. */
   readonly responseDue: Promise<unknown>;
   /** Called if the client gets a problem response instead of the handler's. */
@@ -64,7 +64,7 @@ interface RequestIdentity {
   readonly claim: Claim;
   /** Hash of the caller and request key. */
   readonly hash: string;
-  readonly fingerprints: Fingerprints;
+  readonly fingerprints: RequestFingerprints;
 }
 
 interface HandleOnceDependencies {
@@ -81,64 +81,70 @@ const SCOPED_KEY_LENGTH = 32;
 
 /** @throws Problem to send to the client. */
 export async function handleOnce(
-  identity: RequestIdentity,
+  requestIdentity: RequestIdentity,
   handler: RequestHandler,
   { once, background, settings }: HandleOnceDependencies,
 ): Promise<HandleResult> {
-  const { claim, hash, fingerprints } = identity;
+  const { claim, hash, fingerprints } = requestIdentity;
   // A disconnect cancels a wait, but not a run that has started.
-  const waitAbort = combineSignals(handler.request.signal);
+  const waitCancellation = combineSignals(handler.request.signal);
   const handlerStarted = withResolvers<TrackedHandler>();
   let hasReturned = false;
   const hasResponded = () => hasReturned || Boolean(handler.hasResponded?.());
 
   async function runHandler(run: OnceRun): Promise<StoredResponse> {
-    waitAbort.stop();
+    waitCancellation.stop();
     if (run.interrupted && !allowsRerunIfInterrupted(combineRememberFns(claim.rememberFns)))
       return INTERRUPTED_RESPONSE;
     // An upstream timeout already responded, so release the key for the client's retry.
     if (hasResponded()) throw new NothingDone("a response was sent before the handler started.");
-    const grantedClaim: GrantedClaim = {
+    const grantedClaim: GrantedKeyClaim = {
       ...claim,
       run,
       hasResponded,
-      hasSibling: hasSibling(claim, handler.request),
+      hasSibling: hasSiblingWrapper(claim, handler.request),
       joined: [],
     };
     const scopedKey = hash.slice(0, SCOPED_KEY_LENGTH);
     const keyedRun = { ...run, key: claim.key, scopedKey, commit: () => commit(grantedClaim) };
-    setGrantedClaim(keyedRun, grantedClaim);
+    attachKeyClaim(keyedRun, grantedClaim);
     const trackedHandler = handler.start(
       keyedRun,
-      { ...settings, remember: (response) => shouldRemember(grantedClaim, response) },
+      { ...settings, remember: (response) => shouldStoreResponse(grantedClaim, response) },
       grantedClaim,
     );
     handlerStarted.resolve(trackedHandler);
-    const storedResponse = settleClaim(grantedClaim, await trackedHandler.verdict, fingerprints.canonical);
+    const storedResponse = finalizeKeyClaim(
+      grantedClaim,
+      await trackedHandler.verdict,
+      fingerprints.canonical,
+    );
     if (!storedResponse) throw new NothingDone("the handler produced no response to store.");
     return storedResponse;
   }
 
-  const outcome = callOnce(once, identity, runHandler, settings, waitAbort.signal).finally(waitAbort.stop);
+  const onceOutcome = callOnce(once, requestIdentity, runHandler, settings, waitCancellation.signal).finally(
+    waitCancellation.stop,
+  );
   // Keep the process alive until the result is stored for retries, because the handler may outlive the response.
-  background(outcome, { endsWithCall: true });
+  background(onceOutcome, { endsWithCall: true });
 
   let handlerOrOutcome: TrackedHandler | OnceOutcome<StoredResponse>;
   try {
-    handlerOrOutcome = await Promise.race([handlerStarted.promise, outcome]);
+    handlerOrOutcome = await Promise.race([handlerStarted.promise, onceOutcome]);
   } catch (error) {
     if (error instanceof NothingDone) return "answered";
     const response = responseIfDisconnected(handler.request, error);
     if (response) return response;
-    throw problemFor(error, "in-progress");
+    throw toHttpProblem(error, "in-progress");
   }
   if (!("verdict" in handlerOrOutcome))
     return replayResponse(
       handlerOrOutcome.resultDropped ? TOO_LARGE_RESPONSE : handlerOrOutcome.result,
       handler.request,
     );
-  if (handlerOrOutcome.onStored) void outcome.then(handlerOrOutcome.onStored, handlerOrOutcome.onStored);
-  await awaitResponse(handlerOrOutcome, outcome, settings.timeoutMs).finally(() => {
+  if (handlerOrOutcome.onStored) void onceOutcome.then(handlerOrOutcome.onStored, handlerOrOutcome.onStored);
+  await awaitResponse(handlerOrOutcome, onceOutcome, settings.timeoutMs).finally(() => {
     hasReturned = true;
   });
   return "answered";
@@ -147,18 +153,20 @@ export async function handleOnce(
 /** Resolves when the handler's response can be sent, normally once it's stored. */
 async function awaitResponse(
   trackedHandler: TrackedHandler,
-  outcome: Promise<unknown>,
+  onceOutcome: Promise<unknown>,
   timeoutMs: number | undefined,
 ): Promise<void> {
   // `once` gives up before the verdict only if the lease is lost.
-  const leaseLost = outcome.catch((error: unknown) => Promise.reject(problemFor(error, "in-progress")));
+  const rejectOnLeaseLoss = onceOutcome.catch((error: unknown) =>
+    Promise.reject(toHttpProblem(error, "in-progress")),
+  );
   const isStoringResponse = Promise.race([
     trackedHandler.responseDue.then(() => false),
     trackedHandler.verdict.then(() => true),
-    leaseLost,
+    rejectOnLeaseLoss,
   ]);
   try {
-    if (await withTimeout(timeoutMs, isStoringResponse)) await waitBriefly(outcome);
+    if (await withTimeout(timeoutMs, isStoringResponse)) await waitBriefly(onceOutcome);
   } catch (error) {
     trackedHandler.abandon();
     throw error;
@@ -183,8 +191,8 @@ async function callOnce(
   async function callUnlessKeyReused(): Promise<OnceOutcome<StoredResponse> | undefined> {
     for (const fingerprint of fingerprints.exact) {
       try {
-        const outcome = await once(name, runHandler, { ...times, ...storeOptions, fingerprint });
-        if (!isLegacyFingerprintMismatch(outcome.result, fingerprints)) return outcome;
+        const onceOutcome = await once(name, runHandler, { ...times, ...storeOptions, fingerprint });
+        if (!isLegacyFingerprintMismatch(onceOutcome.result, fingerprints)) return onceOutcome;
       } catch (error) {
         if (!hasCode(error, "kind-mismatch")) throw error;
       }

@@ -4,11 +4,11 @@ import { createOnceFor } from "../once/create-once.ts";
 import type { OnceCall } from "../once/options.ts";
 import { createClientResolver, type PlatformContext } from "./client-resolver.ts";
 import { type HandleResult, handleOnce, type RequestHandler } from "./handle-once.ts";
-import { type GrantedClaim, grantedClaimOf } from "./idempotency-key-claim.ts";
+import { type GrantedKeyClaim, getKeyClaim } from "./idempotency-key-claim.ts";
 import { checkOptions, type IdempotentOptions } from "./idempotency-options.ts";
-import { claimChain, deferToOuter, nestedOnceKey, supersedeClaims } from "./nested-wrappers.ts";
+import { deferToOuter, nestedOnceKey, supersedeKeyClaims, withOuterKeyClaims } from "./nested-wrappers.ts";
 import { Problem } from "./problem-details.ts";
-import { fingerprintsOf } from "./request-fingerprint.ts";
+import { computeFingerprints } from "./request-fingerprint.ts";
 import { type BodyLimits, declaresBody, type RequestBody } from "./request-head-and-body.ts";
 import { hashCallerAndKey } from "./request-once-key.ts";
 import { type IdempotentRun, idempotentRun } from "./run.ts";
@@ -89,47 +89,61 @@ export function createGuard<Args extends readonly unknown[]>(
     throw new Problem("key-missing", detail);
   }
 
-  function findOuterClaim({ request, enclosingRun }: AdaptedRequest<Args>): GrantedClaim | undefined {
-    if (enclosingRun) return grantedClaimOf(enclosingRun);
-    const attachedClaim = grantedClaimOf(idempotentRun(request));
+  function findOuterKeyClaim({ request, enclosingRun }: AdaptedRequest<Args>): GrantedKeyClaim | undefined {
+    if (enclosingRun) return getKeyClaim(enclosingRun);
+    const attachedKeyClaim = getKeyClaim(idempotentRun(request));
     // If this wrapper already ran for this request object, the object is being reused. The earlier run is still
     // attached, but doesn't enclose this one.
-    return claimChain(attachedClaim).some(({ wrapper }) => wrapper === guard) ? undefined : attachedClaim;
+    return withOuterKeyClaims(attachedKeyClaim).some(({ wrapper }) => wrapper === guard)
+      ? undefined
+      : attachedKeyClaim;
   }
 
   /**
    * A nested wrapper inherits the outer key unless its own `key` function returns one. It inherits the outer caller if
    * there's no `scope` and no Authorization header.
    */
-  async function identifyKeyAndCaller(adaptedRequest: AdaptedRequest<Args>, outer: GrantedClaim | undefined) {
+  async function identifyKeyAndCaller(
+    adaptedRequest: AdaptedRequest<Args>,
+    outerKeyClaim: GrantedKeyClaim | undefined,
+  ) {
     const { request, args } = adaptedRequest;
-    const key = outer && !options.key ? outer.key : ((await findKey(adaptedRequest)) ?? outer?.key);
+    const key =
+      outerKeyClaim && !options.key
+        ? outerKeyClaim.key
+        : ((await findKey(adaptedRequest)) ?? outerKeyClaim?.key);
     if (key === undefined) return undefined;
     const { scope } = options;
     if (scope) return { key, scope, caller: checkCaller(await scope(...args)) };
-    if (outer && !request.headers.get("authorization"))
-      return { key, scope: outer.scope, caller: outer.caller };
+    if (outerKeyClaim && !request.headers.get("authorization"))
+      return { key, scope: outerKeyClaim.scope, caller: outerKeyClaim.caller };
     return { key, scope, caller: callerByAuthorization(request.headers) };
   }
 
   async function guard(adaptedRequest: AdaptedRequest<Args>): Promise<HandleResult | "unguarded"> {
     const { request, args, platform } = adaptedRequest;
-    const outer = findOuterClaim(adaptedRequest);
-    const identity = await identifyKeyAndCaller(adaptedRequest, outer).catch((error: unknown) => {
+    const outer = findOuterKeyClaim(adaptedRequest);
+    const keyAndCaller = await identifyKeyAndCaller(adaptedRequest, outer).catch((error: unknown) => {
       // Stop the outer wrapper from storing this rejection, or it could be replayed to other callers.
-      supersedeClaims(outer);
+      supersedeKeyClaims(outer);
       throw error;
     });
-    if (!identity) return "unguarded";
-    const { key, scope, caller } = identity;
+    if (!keyAndCaller) return "unguarded";
+    const { key, scope, caller } = keyAndCaller;
     if (key === outer?.key && scope === outer.scope && caller === outer.caller)
       return deferToOuter(outer, settings.remember, request);
-    supersedeClaims(outer);
+    supersedeKeyClaims(outer);
     const hash = await hashCallerAndKey(caller, key);
     const rememberFns = [settings.remember, ...(outer ? [...outer.rememberFns, ...outer.joined] : [])];
-    const claim = { ...identity, wrapper: guard, name: nestedOnceKey(hash, key, outer), outer, rememberFns };
+    const claim = {
+      ...keyAndCaller,
+      wrapper: guard,
+      name: nestedOnceKey(hash, key, outer),
+      outer,
+      rememberFns,
+    };
     const body = settings.compareBody ? await adaptedRequest.readBody(bodyLimits) : IGNORED_BODY;
-    const fingerprints = await fingerprintsOf(request, settings.fingerprintHeaders, body);
+    const fingerprints = await computeFingerprints(request, settings.fingerprintHeaders, body);
     const background = createBackgroundRunner(apiName, options.waitUntil ?? platform.waitUntil);
     const once = getOnceClient(args, platform);
     return handleOnce({ claim, hash, fingerprints }, adaptedRequest, { once, background, settings });

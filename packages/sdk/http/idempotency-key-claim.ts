@@ -12,11 +12,11 @@ export interface Claim {
   readonly name: string;
   /** The `remember` functions of this wrapper and its outer wrappers. */
   readonly rememberFns: readonly ShouldStoreResponse[];
-  readonly outer: GrantedClaim | undefined;
+  readonly outer: GrantedKeyClaim | undefined;
 }
 
 /** A granted claim, whose handler runs. */
-export interface GrantedClaim extends Claim {
+export interface GrantedKeyClaim extends Claim {
   readonly run: OnceRun;
   /** Whether the wrapper has responded, in which case outer code may have resumed. */
   readonly hasResponded: () => boolean;
@@ -40,12 +40,12 @@ export function combineRememberFns(rememberFns: readonly ShouldStoreResponse[]):
   };
 }
 
-const claimsByRun = /* @__PURE__ */ new WeakMap<IdempotentRun, GrantedClaim>();
+const keyClaimsByRun = /* @__PURE__ */ new WeakMap<IdempotentRun, GrantedKeyClaim>();
 
-export function setGrantedClaim(run: IdempotentRun, claim: GrantedClaim): void {
-  claimsByRun.set(run, claim);
+export function attachKeyClaim(run: IdempotentRun, keyClaim: GrantedKeyClaim): void {
+  keyClaimsByRun.set(run, keyClaim);
 }
 
-export function grantedClaimOf(run: IdempotentRun | undefined): GrantedClaim | undefined {
-  return run && claimsByRun.get(run);
+export function getKeyClaim(run: IdempotentRun | undefined): GrantedKeyClaim | undefined {
+  return run && keyClaimsByRun.get(run);
 }

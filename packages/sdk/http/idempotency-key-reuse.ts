@@ -18,24 +18,24 @@ type MaybeStoredResponse = StoredResponse | undefined;
  */
 export async function findResponseOrReleaseKey(
   once: OnceCall,
-  name: string,
+  onceKey: string,
   fingerprint: string,
   options: Pick<OnceOptions, "keepForMs" | "maxResultLength" | "signal">,
 ): Promise<MaybeStoredResponse> {
   if (!supportsPeekAndForget(once)) return undefined;
   try {
-    const currentResponse = await peekResponse(once, name);
+    const currentResponse = await peekResponse(once, onceKey);
     if (currentResponse?.fingerprint === fingerprint) return currentResponse;
-    const supersededResponse = await peekResponse(once, `${name}:${fingerprint}`);
+    const supersededResponse = await peekResponse(once, `${onceKey}:${fingerprint}`);
     if (supersededResponse || !allowsCorrectedRequest(currentResponse)) return supersededResponse;
     // Before releasing the key, save a copy of the current response under the original request's fingerprint, so that
     // request can still be replayed. For example, a client that retries after a 308 starts at the old URL and needs the
     // redirect again.
-    await once(`${name}:${currentResponse.fingerprint}`, () => currentResponse, options);
+    await once(`${onceKey}:${currentResponse.fingerprint}`, () => currentResponse, options);
     // Keep any response a corrected request stored in the meantime.
     const isStillCurrent = (storedResponse: MaybeStoredResponse) =>
       allowsCorrectedRequest(storedResponse) && storedResponse.fingerprint === currentResponse.fingerprint;
-    await once.forget(name, { onlyIf: isStillCurrent });
+    await once.forget(onceKey, { onlyIf: isStillCurrent });
   } catch (error) {
     // The lock service is outdated, or the API key lacks read permission. The key stays used.
     if (!hasCode(error, "refused", "unauthorized")) throw error;
@@ -48,8 +48,8 @@ function supportsPeekAndForget(once: OnceCall): once is Once {
   return "peek" in once && "forget" in once;
 }
 
-async function peekResponse(once: Once, name: string): Promise<MaybeStoredResponse> {
-  const keyState = await once.peek<MaybeStoredResponse>(name);
+async function peekResponse(once: Once, onceKey: string): Promise<MaybeStoredResponse> {
+  const keyState = await once.peek<MaybeStoredResponse>(onceKey);
   return keyState.state === "remembered" ? keyState.result : undefined;
 }
 

@@ -9,13 +9,16 @@ import { isFinal, type ResponseStorageRules } from "./response-storage-rules.ts"
 import { checkTimeout } from "./response-timeouts.ts";
 
 type CustomKey = string | number | null | undefined;
-type Caller = string | number | null | undefined;
+type CallerId = string | number | null | undefined;
 
 /**
  * Options for identifying requests and storing responses. `Args` are the handler's arguments, which option callbacks
  * also receive.
  */
-export interface RequestRules<Args extends readonly unknown[], KeyArgs extends readonly unknown[] = Args> {
+export interface RequestHandlingOptions<
+  Args extends readonly unknown[],
+  KeyArgs extends readonly unknown[] = Args,
+> {
   /**
    * Returns a request's key, such as a webhook event ID or hidden form field. It can read the body without consuming it
    * for the handler. It runs before any database call, so verify signatures here: returning nothing produces a 400, and
@@ -34,7 +37,7 @@ export interface RequestRules<Args extends readonly unknown[], KeyArgs extends r
    * a string or number, or was built from a missing value, such as `user:undefined`. Keys and callers are stored as
    * SHA-256 hashes.
    */
-  readonly scope?: (...args: Args) => Caller | Promise<Caller>;
+  readonly scope?: (...args: Args) => CallerId | Promise<CallerId>;
   /**
    * Whether reusing a key with a different body returns a 422. Set to false for webhooks, because senders may change
    * the body between deliveries of the same event. Default: true.
@@ -97,7 +100,7 @@ export interface RequestRules<Args extends readonly unknown[], KeyArgs extends r
 
 /** Options for `idempotent`. Callbacks receive the handler's arguments. */
 export interface IdempotentOptions<Args extends readonly unknown[], KeyArgs extends readonly unknown[] = Args>
-  extends RequestRules<Args, KeyArgs>,
+  extends RequestHandlingOptions<Args, KeyArgs>,
     ConnectionOptions<Args> {
   /**
    * Returns an existing `once` client, such as the lock service's, to use instead of a store. Unless its API key also

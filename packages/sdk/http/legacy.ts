@@ -1,4 +1,4 @@
-import type { Fingerprints } from "./request-fingerprint.ts";
+import type { RequestFingerprints } from "./request-fingerprint.ts";
 import type { StoredResponse } from "./stored-response.ts";
 
 // Handles responses stored by prerelease 3. In that release, a key kept the fingerprint of a rejected request even
@@ -8,5 +8,5 @@ type LegacyResponse = StoredResponse & { readonly request?: string };
 
 export const isLegacyFingerprintMismatch = (
   storedResponse: LegacyResponse | undefined,
-  fingerprints: Fingerprints,
+  fingerprints: RequestFingerprints,
 ): boolean => storedResponse?.request !== undefined && !fingerprints.exact.includes(storedResponse.request);

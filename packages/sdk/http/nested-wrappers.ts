@@ -1,5 +1,5 @@
 import { isResponse } from "../runs/results/classify-response.ts";
-import { type Claim, type GrantedClaim, grantedClaimOf } from "./idempotency-key-claim.ts";
+import { type Claim, type GrantedKeyClaim, getKeyClaim } from "./idempotency-key-claim.ts";
 import type { RequestHead } from "./request-head-and-body.ts";
 import { onceKeyOf } from "./request-once-key.ts";
 import { allowsRerunIfInterrupted, type ShouldStoreResponse } from "./response-storage-rules.ts";
@@ -13,12 +13,12 @@ import { INTERRUPTED_RESPONSE, replayResponse } from "./stored-response.ts";
 // The exception is when both wrappers have the same scope and key: then the outer wrapper handles the key. In both
 // cases, the key is kept if any wrapper's `remember` would keep it.
 
-export function claimChain(claim: GrantedClaim | undefined): GrantedClaim[] {
-  return claim ? [claim, ...claimChain(claim.outer)] : [];
+export function withOuterKeyClaims(keyClaim: GrantedKeyClaim | undefined): GrantedKeyClaim[] {
+  return keyClaim ? [keyClaim, ...withOuterKeyClaims(keyClaim.outer)] : [];
 }
 
-export function supersedeClaims(claim: GrantedClaim | undefined): void {
-  for (const chainClaim of claimChain(claim)) chainClaim.isSuperseded = true;
+export function supersedeKeyClaims(keyClaim: GrantedKeyClaim | undefined): void {
+  for (const enclosingClaim of withOuterKeyClaims(keyClaim)) enclosingClaim.isSuperseded = true;
 }
 
 /**
@@ -28,13 +28,13 @@ export function supersedeClaims(claim: GrantedClaim | undefined): void {
  * reruns.
  */
 export async function deferToOuter(
-  outer: GrantedClaim,
+  outerKeyClaim: GrantedKeyClaim,
   remember: ShouldStoreResponse,
   request: RequestHead,
 ): Promise<Response | "unguarded"> {
-  outer.joined.push(remember);
-  if (!outer.run.interrupted || allowsRerunIfInterrupted({ remember })) return "unguarded";
-  outer.isCommitted = true;
+  outerKeyClaim.joined.push(remember);
+  if (!outerKeyClaim.run.interrupted || allowsRerunIfInterrupted({ remember })) return "unguarded";
+  outerKeyClaim.isCommitted = true;
   return replayResponse(INTERRUPTED_RESPONSE, request);
 }
 
@@ -42,19 +42,25 @@ export async function deferToOuter(
  * Nested wrappers with the same idempotency key get different `once` keys. Otherwise, their keys could collide: two
  * `scope` functions may use the same string to mean different callers.
  */
-export function nestedOnceKey(hash: string, key: string, outer: GrantedClaim | undefined): string {
-  const nestingDepth = claimChain(outer).filter((chainClaim) => chainClaim.key === key).length;
-  return onceKeyOf(hash, nestingDepth);
+export function nestedOnceKey(
+  callerKeyHash: string,
+  key: string,
+  outerKeyClaim: GrantedKeyClaim | undefined,
+): string {
+  const nestingDepth = withOuterKeyClaims(outerKeyClaim).filter(
+    (enclosingClaim) => enclosingClaim.key === key,
+  ).length;
+  return onceKeyOf(callerKeyHash, nestingDepth);
 }
 
 /**
  * Whether this request object was also passed to a sibling wrapper, meaning one that doesn't enclose this wrapper.
  * Earlier runs don't count once they have all ended, so a request object can be reused.
  */
-export function hasSibling({ outer }: Claim, request: RequestHead): boolean {
-  const enclosingClaims = claimChain(outer);
-  const otherClaims = claimChain(grantedClaimOf(idempotentRun(request))).filter(
-    (claim) => !enclosingClaims.includes(claim),
+export function hasSiblingWrapper({ outer }: Claim, request: RequestHead): boolean {
+  const enclosingClaims = withOuterKeyClaims(outer);
+  const otherClaims = withOuterKeyClaims(getKeyClaim(idempotentRun(request))).filter(
+    (keyClaim) => !enclosingClaims.includes(keyClaim),
   );
   return enclosingClaims.some(({ keyState }) => keyState) || otherClaims.some(({ keyState }) => !keyState);
 }
@@ -78,14 +84,15 @@ export function recordResponseOrigin(response: unknown, wrapper: object, request
  * If another wrapper produced this response for the same `Idempotency-Key`, returns whether that wrapper handled a copy
  * of this request or a request to another route.
  */
-export function findInnerRequest(
+export function classifyInnerRequest(
   response: unknown,
   wrapper: object,
   request: RequestHead,
 ): "a copy" | "another route" | undefined {
-  const origin = responseOrigins.get(responseIdentity(response));
-  if (!origin || origin.wrapper === wrapper || origin.request === request) return undefined;
-  const { headers, method, url } = origin.request;
+  const responseOrigin = responseOrigins.get(responseIdentity(response));
+  if (!responseOrigin || responseOrigin.wrapper === wrapper || responseOrigin.request === request)
+    return undefined;
+  const { headers, method, url } = responseOrigin.request;
   const key = headers.get("idempotency-key");
   if (!key || key !== request.headers.get("idempotency-key")) return undefined;
   // Compare only the end of the path, because a mounted app doesn't see the prefix it's mounted under.

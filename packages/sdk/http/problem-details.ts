@@ -90,7 +90,7 @@ export class Problem extends Error {
 }
 
 /** @param busyCode - The code to use if another request holds the lock. */
-export function problemFor(error: unknown, busyCode: "in-progress" | "held"): unknown {
+export function toHttpProblem(error: unknown, busyCode: "in-progress" | "held"): unknown {
   if (error instanceof LockTimeoutError) {
     const retryAfterS = Math.min(
       Math.max(Math.ceil(error.freeInMs / 1000), MIN_RETRY_AFTER_S),

@@ -1,31 +1,31 @@
-import { digest } from "./hash-parts.ts";
+import { hashParts } from "./hash-parts.ts";
 import type { RequestBody, RequestHead } from "./request-head-and-body.ts";
 
-export interface Fingerprints {
+export interface RequestFingerprints {
   /** Hashes of the request as sent, which all versions compare. The first is stored with the key. */
   readonly exact: readonly string[];
   /** Identical for every spelling of the content type. Stored with the response. */
   readonly canonical: string;
 }
 
-/** @param headers - Names of the headers that distinguish requests. */
-export async function fingerprintsOf(
+/** @param headerNames - Names of the headers that distinguish requests. */
+export async function computeFingerprints(
   request: RequestHead,
-  headers: readonly string[],
+  headerNames: readonly string[],
   { bytes, fields }: RequestBody,
-): Promise<Fingerprints> {
+): Promise<RequestFingerprints> {
   const { pathname, search } = new URL(request.url);
   const methodAndPath = [request.method, pathname + search];
-  const rawHeaderValues = headers.map((name) => request.headers.get(name));
-  const hashBytes = (headerValues: HeaderValues) => digest([...methodAndPath, ...headerValues], bytes);
+  const rawHeaderValues = headerNames.map((name) => request.headers.get(name));
+  const hashBytes = (headerValues: HeaderValues) => hashParts([...methodAndPath, ...headerValues], bytes);
   // Each form submission uses a different boundary, in both the body and the content type.
   const hashFields = (headerValues: HeaderValues) =>
-    digest([...methodAndPath, ...headerValues.map(withoutBoundary), fields]);
+    hashParts([...methodAndPath, ...headerValues.map(withoutBoundary), fields]);
   const computeHash = fields ? hashFields : hashBytes;
 
   const exactHash = await computeHash(rawHeaderValues);
   const normalizedValues = rawHeaderValues.map((value, i) =>
-    value && headers[i] === "content-type" ? normalizeContentType(value) : value,
+    value && headerNames[i] === "content-type" ? normalizeContentType(value) : value,
   );
   const canonical = normalizedValues.every((value, i) => value === rawHeaderValues[i])
     ? exactHash

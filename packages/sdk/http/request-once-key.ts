@@ -1,15 +1,15 @@
 import { invalid } from "../core/errors.ts";
-import { digest } from "./hash-parts.ts";
+import { hashParts } from "./hash-parts.ts";
 import { parseIdempotencyKey } from "./validate-key-and-caller.ts";
 
 /** Only the hash is stored, because `caller` may contain a bearer token. */
 export function hashCallerAndKey(caller: string | number, key: string): Promise<string> {
-  return digest([caller, key]);
+  return hashParts([caller, key]);
 }
 
-/** @param depth - Number of outer wrappers with the same key. */
-export function onceKeyOf(hash: string, depth: number): string {
-  return `http:${hash}${":inner".repeat(depth)}`;
+/** @param nestingDepth - Number of outer wrappers with the same key. */
+export function onceKeyOf(callerKeyHash: string, nestingDepth: number): string {
+  return `http:${callerKeyHash}${":inner".repeat(nestingDepth)}`;
 }
 
 /**
@@ -47,7 +47,9 @@ export async function possibleOnceKeys(caller: string, key: string): Promise<str
       keyVariants.map((candidateKey) => hashCallerAndKey(callerId, candidateKey)),
     ),
   );
-  return hashes.flatMap((hash) => NESTING_DEPTHS.map((depth) => onceKeyOf(hash, depth)));
+  return hashes.flatMap((callerKeyHash) =>
+    NESTING_DEPTHS.map((nestingDepth) => onceKeyOf(callerKeyHash, nestingDepth)),
+  );
 }
 
 function tryParseKeyHeader(key: string): string {

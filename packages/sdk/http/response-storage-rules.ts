@@ -15,7 +15,7 @@ export interface ResponseStorageRules extends StorageOptions {
 }
 
 /** What to store for a key. `undefined` releases the key. */
-export type StoredOutcome = ResponseToStore | undefined;
+export type OutcomeToStore = ResponseToStore | undefined;
 
 /**
  * The default `remember` function, which stores all responses except rejections: 401, 403, 408, 409, 421, 423, 425,
@@ -43,6 +43,6 @@ export function allowsRerunIfInterrupted(rules: Pick<ResponseStorageRules, "reme
 }
 
 /** What to store when a handler ends without a complete response. */
-export function interruptedOutcome(rules: ResponseStorageRules): StoredOutcome {
+export function interruptedOutcome(rules: ResponseStorageRules): OutcomeToStore {
   return allowsRerunIfInterrupted(rules) ? undefined : INTERRUPTED_RESPONSE;
 }

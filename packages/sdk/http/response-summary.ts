@@ -21,9 +21,9 @@ export function mayBeRequestKey(key: string): boolean {
  * Returns an outline, or `undefined` if the result is neither a `StoredResponse` nor an outline. The key alone isn't
  * enough to tell, because an app may store its own results under similar keys.
  */
-export function summarizeResponse(key: string, result: string | null): ResponseSummary | undefined {
-  if (result === null || !mayBeRequestKey(key)) return undefined;
-  const { status, notKept, version, headers, body, redacted } = parseJsonObject(result);
+export function summarizeResponse(key: string, resultJson: string | null): ResponseSummary | undefined {
+  if (resultJson === null || !mayBeRequestKey(key)) return undefined;
+  const { status, notKept, version, headers, body, redacted } = parseJsonObject(resultJson);
   if (typeof notKept === "string") return { status: Number(status), version, notKept };
   // A result with a `body` field isn't a `StoredResponse`. It's a `Response` that `once` itself stored.
   const hasStoredHeaders = Array.isArray(headers) && body === undefined;

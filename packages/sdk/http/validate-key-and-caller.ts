@@ -16,9 +16,11 @@ const MAX_KEY_LENGTH = 255;
  * @throws Problem 400 unless the header is a single key of 1 to 255 characters.
  */
 export function parseIdempotencyKey(header: string): string {
-  const value = header.trim();
-  const isQuoted = value.startsWith('"');
-  const key = isQuoted ? QUOTED_KEY_PATTERN.exec(value)?.[1]?.replaceAll(/\\(["\\])/g, "$1") : value;
+  const trimmedHeader = header.trim();
+  const isQuoted = trimmedHeader.startsWith('"');
+  const key = isQuoted
+    ? QUOTED_KEY_PATTERN.exec(trimmedHeader)?.[1]?.replaceAll(/\\(["\\])/g, "$1")
+    : trimmedHeader;
   if (key === undefined)
     throw malformedKeyProblem("starts with a double quote but isn't a valid quoted string");
   // Servers join repeated headers with ", ".

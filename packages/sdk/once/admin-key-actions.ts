@@ -41,10 +41,10 @@ export async function inspectKey(
   key: string,
   { withResult = false } = {},
 ): Promise<KeyReport | undefined> {
-  const record = await readRecord(commands, key, withResult, {});
-  const state = record ? keyStateOf(record) : "free";
-  if (!record || state === "free") return undefined;
-  const { attempt, startedAt, endedAt, error, once } = record;
+  const keyRecord = await readKeyRecord(commands, key, withResult, {});
+  const state = keyRecord ? keyStateOf(keyRecord) : "free";
+  if (!keyRecord || state === "free") return undefined;
+  const { attempt, startedAt, endedAt, error, once } = keyRecord;
   return {
     key,
     state,
@@ -55,18 +55,18 @@ export async function inspectKey(
     keptUntil: once?.keptUntil ?? null,
     error,
     // In other states, the record may still hold an earlier attempt's result.
-    ...(withResult && { result: state === "remembered" ? record.result : null }),
+    ...(withResult && { result: state === "remembered" ? keyRecord.result : null }),
   };
 }
 
-export function keyFromLockName(name: string): string | undefined {
+export function keyFromLockName(lockName: string): string | undefined {
   const prefix = taskLock({ once: "" });
-  const key = name.slice(prefix.length);
-  return name.startsWith(prefix) && hasValidKeyLength(key) ? key : undefined;
+  const key = lockName.slice(prefix.length);
+  return lockName.startsWith(prefix) && hasValidKeyLength(key) ? key : undefined;
 }
 
-export function candidateKeys(name: string): string[] {
-  return [name, keyFromLockName(name) ?? ""].filter(hasValidKeyLength);
+export function candidateOnceKeys(keyOrLockName: string): string[] {
+  return [keyOrLockName, keyFromLockName(keyOrLockName) ?? ""].filter(hasValidKeyLength);
 }
 
 export function hasValidKeyLength(text: string): boolean {
@@ -96,15 +96,15 @@ export async function forgetKey(
   options: RunOptions,
 ): Promise<ForgetResult> {
   const { once: key, fence } = request;
-  const recordBefore = await readRecord(commands, key, false, options);
-  if (!recordBefore || recordBefore.state === "idle") return "free";
+  const recordBeforeForget = await readKeyRecord(commands, key, false, options);
+  if (!recordBeforeForget || recordBeforeForget.state === "idle") return "free";
   if (await commands.forget?.(request, options)) return "forgotten";
-  const recordAfter = await readRecord(commands, key, false, options);
-  const fenceMatches = fence === undefined || recordAfter?.once?.fence === fence;
-  return fenceMatches || recordAfter?.state === "running" ? "running" : "changed";
+  const recordAfterForget = await readKeyRecord(commands, key, false, options);
+  const fenceMatches = fence === undefined || recordAfterForget?.once?.fence === fence;
+  return fenceMatches || recordAfterForget?.state === "running" ? "running" : "changed";
 }
 
-async function readRecord(
+async function readKeyRecord(
   commands: Pick<CronCommands, "look">,
   key: string,
   results: boolean,

@@ -4,19 +4,19 @@ import {
   type ShouldStoreResponse,
   shouldReleaseKey,
 } from "../runs/results/classify-response.ts";
-import { asThrownSuccess } from "../runs/results/thrown-redirect-or-404.ts";
+import { asRedirectOr404 } from "../runs/results/thrown-redirect-or-404.ts";
 
 // If `remember` returns false for a response, the attempt is recorded as an ordinary failure. Every Holdfast version
 // understands that state and runs the function again.
 
 /** Whether the function returned a response that lets the next call run again. */
 export function isFailedResponse(
-  value: unknown,
+  returnValue: unknown,
   remember: ShouldStoreResponse | undefined,
-): value is Response {
+): returnValue is Response {
   return remember
-    ? isResponse(value) && shouldReleaseKey(value, { remember })
-    : isUnsuccessfulResponse(value);
+    ? isResponse(returnValue) && shouldReleaseKey(returnValue, { remember })
+    : isUnsuccessfulResponse(returnValue);
 }
 
 /**
@@ -33,13 +33,13 @@ export class FailedThrow extends Error {
   }
 }
 
-export function classifyThrown(thrownValue: unknown, remember: ShouldStoreResponse | undefined): unknown {
-  const storedThrow = remember && asThrownSuccess(thrownValue)?.stored;
-  if (!storedThrow) return thrownValue;
+export function wrapThrownFailure(thrownValue: unknown, remember: ShouldStoreResponse | undefined): unknown {
+  const thrownResponseInfo = remember && asRedirectOr404(thrownValue)?.stored;
+  if (!thrownResponseInfo) return thrownValue;
   const responseHead = isResponse(thrownValue)
     ? thrownValue
-    : { status: storedThrow.status, headers: new Headers() };
+    : { status: thrownResponseInfo.status, headers: new Headers() };
   return shouldReleaseKey(responseHead, { remember })
-    ? new FailedThrow(thrownValue, storedThrow.status)
+    ? new FailedThrow(thrownValue, thrownResponseInfo.status)
     : thrownValue;
 }

@@ -16,31 +16,34 @@ import type { TryStartAttempt } from "./start-result-types.ts";
  * that releases the lock.
  */
 export function createCombinedStart(
-  context: TaskContext,
+  taskContext: TaskContext,
   database: OwnDatabase,
   commands: OnceCommands,
-  plan: OncePlan,
+  oncePlan: OncePlan,
 ): TryStartAttempt {
-  const { clock } = context;
-  const { task, lockAtMostForMs, keepForMs, fingerprint } = plan.params;
-  const retryOptions = startRetryWindow(clock, plan);
+  const { clock } = taskContext;
+  const { task, lockAtMostForMs, keepForMs, fingerprint } = oncePlan.params;
+  const getRetryOptions = startRetryWindow(clock, oncePlan);
 
-  function combinedFinish(lease: Lease, attempt: number, beganAt: number): SendFinish {
+  function createCombinedFinish(lease: Lease, attempt: number, beganAt: number): SendFinish {
     const startInstant = instant(clock);
     return finishWithRelease(
       lease,
-      createFinishSender(context, plan, lease.fence, 1),
-      (record, ...releaseArgs) => {
+      createFinishSender(taskContext, oncePlan, lease.fence, 1),
+      (outcomeRecord, ...releaseArgs) => {
         const endedAt = beganAt + Math.round(elapsedMs(clock, startInstant));
-        return commands.finishAndRelease({ task, keepForMs, attempt, endedAt, ...record }, ...releaseArgs);
+        return commands.finishAndRelease(
+          { task, keepForMs, attempt, endedAt, ...outcomeRecord },
+          ...releaseArgs,
+        );
       },
     );
   }
 
   return async (awaitedAttempt) => {
-    plan.signal?.throwIfAborted();
+    oncePlan.signal?.throwIfAborted();
     const callIdentity = { task, id: randomToken(clock) };
-    const { shareFailure } = plan;
+    const { shareFailure } = oncePlan;
     const request = {
       ...callIdentity,
       lockAtMostForMs,
@@ -49,12 +52,12 @@ export function createCombinedStart(
       awaitedAttempt,
       shareFailure,
     };
-    let holderTimes = { freeInMs: 0, heldForMs: 0 };
-    const { lease, work: beginReply } = await beginWithAcquire(context, database, plan, {
-      retryWindow: retryOptions(),
+    let holderLeaseTimes = { freeInMs: 0, heldForMs: 0 };
+    const { lease, work: beginReply } = await beginWithAcquire(taskContext, database, oncePlan, {
+      retryWindow: getRetryOptions(),
       async send(...acquireArgs) {
         const reply = await commands.acquireAndBegin(request, ...acquireArgs);
-        if (reply.lock !== "skipped" && "freeInMs" in reply.lock) holderTimes = reply.lock;
+        if (reply.lock !== "skipped" && "freeInMs" in reply.lock) holderLeaseTimes = reply.lock;
         return reply;
       },
       withdrawStart: (options) => commands.withdrawStart(callIdentity, options),
@@ -62,11 +65,11 @@ export function createCombinedStart(
     if (beginReply.state !== "began") {
       if (lease) await releaseAfterCallback(lease);
       return beginReply.state === "busy"
-        ? { ...beginReply, freeInMs: holderTimes.freeInMs, heldForMs: holderTimes.heldForMs }
+        ? { ...beginReply, freeInMs: holderLeaseTimes.freeInMs, heldForMs: holderLeaseTimes.heldForMs }
         : beginReply;
     }
     if (!lease) throw unknownStateError();
     const { attempt, interrupted, now } = beginReply;
-    return { state: "began", lease, attempt, interrupted, finish: combinedFinish(lease, attempt, now) };
+    return { state: "began", lease, attempt, interrupted, finish: createCombinedFinish(lease, attempt, now) };
   };
 }

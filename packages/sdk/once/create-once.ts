@@ -12,13 +12,13 @@ import {
 import type { Closable } from "../runs/graceful-shutdown.ts";
 import { createCombinedStart } from "./combined-lock-requests.ts";
 import { onceCommands } from "./commands/combined-lock-commands.ts";
-import { keyCommands } from "./commands/standalone-key-commands.ts";
+import { createKeyCommands } from "./commands/standalone-key-commands.ts";
 import { type OnceCall, type OncePlan, parseOnce, type SkippingOnceOptions } from "./options.ts";
 import type { OnceOutcome, OnceRun, OnceSkipped, OnceState } from "./outcome-types.ts";
 import { type ForgetOptions, forget, peek } from "./peek-and-forget.ts";
-import { callOnce } from "./run-or-replay.ts";
+import { runOrReplay } from "./run-or-replay.ts";
 import { createSeparateStart, SEPARATE_REQUESTS_PER_TRY } from "./separate-lock-requests.ts";
-import { createWaitFactory } from "./wait-for-result.ts";
+import { createWaiterFactory } from "./wait-for-result.ts";
 
 /** Options for `createOnce`. */
 export interface CreateOnceOptions extends StoreContextOptions {}
@@ -72,7 +72,7 @@ export function createOnce(options: CreateOnceOptions = {}): Once & Closable {
 
 /** Like `createOnce`, but error messages name the public function `apiName`. */
 export function createOnceFor(apiName: string, options: CreateOnceOptions): Once & Closable {
-  return buildOnce(createStoreContext(apiName, options, keyCommands));
+  return buildOnce(createStoreContext(apiName, options, createKeyCommands));
 }
 
 /**
@@ -84,10 +84,10 @@ export function createOnceOver(backend: CronBackend, options: CronClientOptions 
   return buildOnce(createBackendContext("createOnceOver", backend, options));
 }
 
-function buildOnce(context: TaskContext): Once & Closable {
-  const { clock, commands } = context;
-  const { createTryStart, requestsPerTry } = chooseRequestStrategy(context);
-  const createResultWait = createWaitFactory(clock, commands.subscribe, requestsPerTry);
+function buildOnce(taskContext: TaskContext): Once & Closable {
+  const { clock, commands } = taskContext;
+  const { createTryStart, requestsPerTry } = chooseRequestStrategy(taskContext);
+  const createResultWait = createWaiterFactory(clock, commands.subscribe, requestsPerTry);
 
   async function once<T>(
     key: string,
@@ -95,28 +95,29 @@ function buildOnce(context: TaskContext): Once & Closable {
     options: Partial<SkippingOnceOptions<T>> = {},
   ) {
     if (typeof fn !== "function") throw invalid("once needs a function: once(key, fn).");
-    return runTaskCall(context, parseOnce(key, options), fn, (plan, callback) =>
-      callOnce(context, plan, createTryStart(plan), createResultWait(plan), callback),
+    return runTaskCall(taskContext, parseOnce(key, options), fn, (oncePlan, callback) =>
+      runOrReplay(taskContext, oncePlan, createTryStart(oncePlan), createResultWait(oncePlan), callback),
     );
   }
 
   const methods: Pick<Once, "peek" | "forget"> & Closable = {
-    peek: (key) => peek(context, key),
+    peek: (key) => peek(taskContext, key),
     // Ignore the index that `keys.map(once.forget)` passes.
-    forget: (key, options) => forget(context, key, typeof options === "number" ? {} : (options ?? {})),
-    close: context.open.closing.close,
+    forget: (key, options) => forget(taskContext, key, typeof options === "number" ? {} : (options ?? {})),
+    close: taskContext.open.closing.close,
   };
   // The cast is safe because only a call with `whenRunning` can be skipped.
   return Object.assign(once, methods) as Once & Closable;
 }
 
-function chooseRequestStrategy(context: TaskContext) {
-  const database = findPiggybackDatabase(context);
+function chooseRequestStrategy(taskContext: TaskContext) {
+  const database = findPiggybackDatabase(taskContext);
   if (!database) {
-    const createTryStart = (plan: OncePlan) => createSeparateStart(context, plan);
+    const createTryStart = (oncePlan: OncePlan) => createSeparateStart(taskContext, oncePlan);
     return { createTryStart, requestsPerTry: SEPARATE_REQUESTS_PER_TRY };
   }
   const commands = database.namespace.bind((name) => onceCommands(database.store, name, database.emit));
-  const createTryStart = (plan: OncePlan) => createCombinedStart(context, database, commands, plan);
+  const createTryStart = (oncePlan: OncePlan) =>
+    createCombinedStart(taskContext, database, commands, oncePlan);
   return { createTryStart, requestsPerTry: 1 };
 }

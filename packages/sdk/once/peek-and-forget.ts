@@ -22,34 +22,37 @@ export interface ForgetOptions<T = unknown> {
   readonly onlyIf?: (result: T) => boolean;
 }
 
-export async function peek<T>(context: TaskContext, key: string): Promise<OnceState<T>> {
-  return toOnceState(await readRecord(context, checkKey(key)));
+export async function peek<T>(taskContext: TaskContext, key: string): Promise<OnceState<T>> {
+  return toOnceState(await readKeyRecord(taskContext, checkKey(key)));
 }
 
 export async function forget<T>(
-  context: TaskContext,
+  taskContext: TaskContext,
   key: string,
   options: ForgetOptions<T>,
 ): Promise<boolean> {
-  const { clock, commands } = context;
-  const params = { once: checkKey(key), id: randomToken(clock) };
+  const { clock, commands } = taskContext;
+  const forgetRequest = { once: checkKey(key), id: randomToken(clock) };
   const { onlyIf } = checkKnown(options, ["onlyIf"], "once.forget option");
   checkFunction("onlyIf", onlyIf);
   if (!commands.forget) throw invalid("once.forget needs backend.commands.forget.");
-  if (!onlyIf) return withKeyInErrors(key, commands.forget(params, {}));
+  if (!onlyIf) return withKeyInErrors(key, commands.forget(forgetRequest, {}));
 
-  const record = await readRecord(context, key);
-  const currentState = toOnceState<T>(record);
-  if (!record || currentState.state !== "remembered") return currentState.state !== "running";
-  if (currentState.thrown || currentState.resultDropped !== undefined) return false;
-  const shouldForget: unknown = onlyIf(currentState.result);
+  const keyRecord = await readKeyRecord(taskContext, key);
+  const keyState = toOnceState<T>(keyRecord);
+  if (!keyRecord || keyState.state !== "remembered") return keyState.state !== "running";
+  if (keyState.thrown || keyState.resultDropped !== undefined) return false;
+  const shouldForget: unknown = onlyIf(keyState.result);
   // A promise is truthy, so it would clear every result.
   if (shouldForget instanceof Promise) throw invalid("onlyIf must return true or false, not a promise.");
   if (!shouldForget) return false;
-  return withKeyInErrors(key, commands.forget({ ...params, fence: requireOnceDetails(record).fence }, {}));
+  return withKeyInErrors(
+    key,
+    commands.forget({ ...forgetRequest, fence: requireOnceDetails(keyRecord).fence }, {}),
+  );
 }
 
-async function readRecord({ commands }: TaskContext, key: string): Promise<TaskRecord | null> {
+async function readKeyRecord({ commands }: TaskContext, key: string): Promise<TaskRecord | null> {
   const { records } = await withKeyInErrors(
     key,
     commands.look({ tasks: [{ once: key }], results: true }, {}),
@@ -57,13 +60,16 @@ async function readRecord({ commands }: TaskContext, key: string): Promise<TaskR
   return records[0] ?? null;
 }
 
-function toOnceState<T>(record: TaskRecord | null): OnceState<T> {
-  if (record === null) return { state: "free" };
-  const state = keyStateOf(record);
+function toOnceState<T>(keyRecord: TaskRecord | null): OnceState<T> {
+  if (keyRecord === null) return { state: "free" };
+  const state = keyStateOf(keyRecord);
   if (state === "failed")
-    return { state, error: recreateFailure({ state, error: record.error ?? "", details: record.result }) };
+    return {
+      state,
+      error: recreateFailure({ state, error: keyRecord.error ?? "", details: keyRecord.result }),
+    };
   if (state !== "remembered") return { state };
-  const decodedResult = decodeOnceResult<T>(toSucceededReply(record, requireOnceDetails(record)));
+  const decodedResult = decodeOnceResult<T>(toSucceededReply(keyRecord, requireOnceDetails(keyRecord)));
   if (!("thrown" in decodedResult)) return { state, ...decodedResult };
   return { state, result: undefined as T, thrown: toThrownResponse(decodedResult.thrown) };
 }

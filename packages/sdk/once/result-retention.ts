@@ -19,16 +19,19 @@ export interface RetentionRule<T> {
 }
 
 /** @throws HoldfastError `invalid-argument` if the duration is out of range. */
-export function parseRetention<T>(keepFor: number | ((result: T) => number) = DAY_MS): RetentionRule<T> {
-  if (typeof keepFor === "function")
+export function parseRetention<T>(
+  keepForOption: number | ((result: T) => number) = DAY_MS,
+): RetentionRule<T> {
+  if (typeof keepForOption === "function")
     return {
-      of: (result) => computeRetention(keepFor, result),
+      of: (result) => computeRetention(keepForOption, result),
       keepThrownMs: DAY_MS,
       keepRecordMs: DAY_MS,
       mayKeepForZeroMs: true,
     };
   const { min, max } = TASK_LIMITS.keepForMs;
-  const keepForMs = keepFor === 0 ? 0 : checkMs("keepForMs", keepFor, min, max, " (or 0 to store nothing)");
+  const keepForMs =
+    keepForOption === 0 ? 0 : checkMs("keepForMs", keepForOption, min, max, " (or 0 to store nothing)");
   return {
     of: () => ({ keepForMs }),
     keepThrownMs: keepForMs,
@@ -37,18 +40,20 @@ export function parseRetention<T>(keepFor: number | ((result: T) => number) = DA
   };
 }
 
-function computeRetention<T>(keepFor: (result: T) => number, result: T): Retention {
+function computeRetention<T>(keepForOption: (result: T) => number, result: T): Retention {
   const { min, max } = TASK_LIMITS.keepForMs;
-  let returnedMs: unknown;
+  let returnedDurationMs: unknown;
   try {
-    returnedMs = keepFor(result);
+    returnedDurationMs = keepForOption(result);
   } catch (cause) {
     return fallbackRetention("threw an error", { cause });
   }
-  if (typeof returnedMs !== "number")
-    return fallbackRetention(`returned a value of type ${typeof returnedMs}`);
-  if (Number.isNaN(returnedMs)) return fallbackRetention("returned NaN");
-  return { keepForMs: returnedMs <= 0 ? 0 : Math.min(Math.max(Math.floor(returnedMs), min), max) };
+  if (typeof returnedDurationMs !== "number")
+    return fallbackRetention(`returned a value of type ${typeof returnedDurationMs}`);
+  if (Number.isNaN(returnedDurationMs)) return fallbackRetention("returned NaN");
+  return {
+    keepForMs: returnedDurationMs <= 0 ? 0 : Math.min(Math.max(Math.floor(returnedDurationMs), min), max),
+  };
 }
 
 /**

@@ -14,25 +14,27 @@ import { runOnce } from "./run.ts";
 import { recreateFailure } from "./serialize-failure.ts";
 import type { Busy, StartResult, TryStartAttempt } from "./start-result-types.ts";
 import { decodeOnceResult } from "./stored-result.ts";
-import type { ResultWait } from "./wait-for-result.ts";
+import type { ResultWaiter } from "./wait-for-result.ts";
 
-export async function callOnce<T>(
-  context: TaskContext,
-  plan: OncePlan<T>,
-  tryStart: TryStartAttempt,
-  resultWait: ResultWait,
+export async function runOrReplay<T>(
+  taskContext: TaskContext,
+  oncePlan: OncePlan<T>,
+  tryStartAttempt: TryStartAttempt,
+  resultWaiter: ResultWaiter,
   fn: (run: OnceRun) => T | Promise<T>,
 ): Promise<OnceOutcome<T> | OnceSkipped> {
-  const startResult = await startWhenFree(plan, tryStart, resultWait).finally(resultWait.close);
+  const startResult = await startWhenFree(oncePlan, tryStartAttempt, resultWaiter).finally(
+    resultWaiter.close,
+  );
   switch (startResult.state) {
     case "began":
       try {
-        return await runOnce(context, plan, startResult, fn);
+        return await runOnce(taskContext, oncePlan, startResult, fn);
       } finally {
         await releaseAfterCallback(startResult.lease);
       }
     case "succeeded":
-      return replayOutcome(plan, startResult);
+      return replayOutcome(oncePlan, startResult);
     case "failed": {
       const failure = recreateFailure(startResult);
       if (failure instanceof Error) throw failure;
@@ -41,40 +43,40 @@ export async function callOnce<T>(
     case "busy":
       return { outcome: "skipped", retryAfterMs: startResult.freeInMs };
     case "mismatch":
-      throw fingerprintMismatchError(plan);
+      throw fingerprintMismatchError(oncePlan);
     case "stale":
       throw unknownStateError();
   }
 }
 
-function replayOutcome<T>(plan: OncePlan<T>, succeededReply: SucceededReply): OnceOutcome<T> {
+function replayOutcome<T>(oncePlan: OncePlan<T>, succeededReply: SucceededReply): OnceOutcome<T> {
   const decodedResult = decodeOnceResult<T>(succeededReply);
   if (!("thrown" in decodedResult)) return { outcome: "remembered", ...decodedResult };
-  plan.rethrow?.(toThrownResponse(decodedResult.thrown));
+  oncePlan.rethrow?.(toThrownResponse(decodedResult.thrown));
   throw recreateThrow(decodedResult.thrown);
 }
 
 async function startWhenFree(
-  plan: OncePlan,
-  tryStart: TryStartAttempt,
-  resultWait: ResultWait,
+  oncePlan: OncePlan,
+  tryStartAttempt: TryStartAttempt,
+  resultWaiter: ResultWaiter,
 ): Promise<StartResult> {
   let lastBusyResult: Busy | undefined;
-  let awaitedAttempt = 0;
+  let awaitedAttemptNumber = 0;
   let staleLeaseCount = 0;
   for (;;) {
-    const startResult = await tryStart(awaitedAttempt).catch((error: unknown) => {
+    const startResult = await tryStartAttempt(awaitedAttemptNumber).catch((error: unknown) => {
       // If the store goes down while this call is waiting, keep waiting until time runs out. The other call may finish
       // during the outage, so set `isRunning` to false, which makes this call poll again soon.
-      if (lastBusyResult && isOutage(error) && !resultWait.isOver())
+      if (lastBusyResult && isOutage(error) && !resultWaiter.isOver())
         return { ...lastBusyResult, isRunning: false };
       throw error;
     });
     if (startResult.state === "stale" && ++staleLeaseCount < MAX_STALE_LEASES) continue;
-    if (startResult.state !== "busy" || plan.skipsIfRunning) return startResult;
+    if (startResult.state !== "busy" || oncePlan.skipsIfRunning) return startResult;
     lastBusyResult = startResult;
-    if (plan.acceptsSharedOutcome) awaitedAttempt ||= lastBusyResult.attempt;
-    await resultWait.pause(lastBusyResult);
+    if (oncePlan.acceptsSharedOutcome) awaitedAttemptNumber ||= lastBusyResult.attempt;
+    await resultWaiter.pause(lastBusyResult);
   }
 }
 

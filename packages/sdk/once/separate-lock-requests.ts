@@ -2,8 +2,8 @@ import { hasCode } from "../core/errors.ts";
 import { type Lease, LockTimeoutError } from "../core/index.ts";
 import { releaseAfterCallback } from "../core/lease/held-lease.ts";
 import {
+  buildLeaseOptions,
   createStartRequests,
-  leaseOptions,
   type StartRejection,
   unknownStateError,
 } from "../runs/attempt/start-requests.ts";
@@ -19,33 +19,35 @@ import type { StartResult, TryStartAttempt } from "./start-result-types.ts";
 export const SEPARATE_REQUESTS_PER_TRY = 3;
 
 /** Sends one request per step when commands can't piggyback on lock requests (lock service or quorum). */
-export function createSeparateStart(context: TaskContext, plan: OncePlan): TryStartAttempt {
-  const { commands, locks } = context;
-  const requests = createStartRequests(context, plan);
+export function createSeparateStart(taskContext: TaskContext, oncePlan: OncePlan): TryStartAttempt {
+  const { commands, locks } = taskContext;
+  const startRequests = createStartRequests(taskContext, oncePlan);
 
-  async function readRecord(): Promise<TaskRecord | null> {
+  async function readKeyRecord(): Promise<TaskRecord | null> {
     try {
       const { records } = await commands.look(
-        { tasks: [plan.params.task], results: true },
-        { ...requests.retryOptions(), signal: plan.signal },
+        { tasks: [oncePlan.params.task], results: true },
+        { ...startRequests.retryOptions(), signal: oncePlan.signal },
       );
       return records[0] ?? null;
     } catch (error) {
       // The service API key may lack read permission. Without the record, this call misses any shared result and runs
       // the function itself, which is allowed unless `shareFailure` is set.
-      if (!plan.shareFailure && hasCode(error, "unauthorized")) return null;
+      if (!oncePlan.shareFailure && hasCode(error, "unauthorized")) return null;
       throw error;
     }
   }
 
-  async function beginWithLease(lease: Lease, awaitedAttempt: number): Promise<StartResult> {
+  async function beginWithLease(lease: Lease, awaitedAttemptNumber: number): Promise<StartResult> {
     let startResult: StartResult | undefined;
     try {
       // The awaited attempt may have finished and released the lock just after the last read.
       const sharedOutcome =
-        awaitedAttempt > 0 ? findSharedOutcome(plan, await readRecord(), awaitedAttempt) : undefined;
+        awaitedAttemptNumber > 0
+          ? findSharedOutcome(oncePlan, await readKeyRecord(), awaitedAttemptNumber)
+          : undefined;
       if (sharedOutcome) return sharedOutcome;
-      const reply = await requests.begin(lease, 1, false);
+      const reply = await startRequests.begin(lease, 1, false);
       startResult = reply.state === "began" ? reply : toStartResult(reply);
       return startResult;
     } finally {
@@ -53,23 +55,25 @@ export function createSeparateStart(context: TaskContext, plan: OncePlan): TrySt
     }
   }
 
-  return async (awaitedAttempt) => {
-    const precheckReply = await requests.precheck();
+  return async (awaitedAttemptNumber) => {
+    const precheckReply = await startRequests.precheck();
     if (precheckReply.state !== "running" && precheckReply.state !== "busy")
       return toStartResult(precheckReply);
     const isRunning = precheckReply.state === "running";
-    const needsRecord = plan.acceptsSharedOutcome && !plan.skipsIfRunning;
+    const needsKeyRecord = oncePlan.acceptsSharedOutcome && !oncePlan.skipsIfRunning;
     // If the key looks free, don't read the record yet, which saves a request. It's read below if the lock turns out to
     // be held.
-    const readsRecordFirst = needsRecord && (plan.shareFailure || isRunning || awaitedAttempt > 0);
-    let record = readsRecordFirst ? await readRecord() : null;
-    const sharedOutcome = findSharedOutcome(plan, record, awaitedAttempt);
+    const readsBeforeAcquiring =
+      needsKeyRecord && (oncePlan.shareFailure || isRunning || awaitedAttemptNumber > 0);
+    let keyRecord = readsBeforeAcquiring ? await readKeyRecord() : null;
+    const sharedOutcome = findSharedOutcome(oncePlan, keyRecord, awaitedAttemptNumber);
     if (sharedOutcome) return sharedOutcome;
-    const options = { ...leaseOptions(plan, requests.retryOptions()), waitMs: 0 };
-    const leaseOrTimeout = await locks.acquire(plan.lockName, options).catch(catchLockTimeout);
-    if (!(leaseOrTimeout instanceof LockTimeoutError)) return beginWithLease(leaseOrTimeout, awaitedAttempt);
-    if (needsRecord && !readsRecordFirst) record = await readRecord();
-    const attempt = (record?.attempt ?? 0) + (record?.state === "running" ? 0 : 1);
+    const options = { ...buildLeaseOptions(oncePlan, startRequests.retryOptions()), waitMs: 0 };
+    const leaseOrTimeout = await locks.acquire(oncePlan.lockName, options).catch(catchLockTimeout);
+    if (!(leaseOrTimeout instanceof LockTimeoutError))
+      return beginWithLease(leaseOrTimeout, awaitedAttemptNumber);
+    if (needsKeyRecord && !readsBeforeAcquiring) keyRecord = await readKeyRecord();
+    const attempt = (keyRecord?.attempt ?? 0) + (keyRecord?.state === "running" ? 0 : 1);
     return {
       state: "busy",
       attempt,
@@ -90,21 +94,22 @@ function catchLockTimeout(error: unknown): LockTimeoutError {
  * even after the next attempt starts.
  */
 function findSharedOutcome(
-  plan: OncePlan,
-  record: TaskRecord | null,
-  awaitedAttempt: number,
+  oncePlan: OncePlan,
+  keyRecord: TaskRecord | null,
+  awaitedAttemptNumber: number,
 ): SucceededReply | FailedReply | undefined {
-  if (!record || awaitedAttempt === 0) return undefined;
-  const { state, attempt, error, once } = record;
+  if (!keyRecord || awaitedAttemptNumber === 0) return undefined;
+  const { state, attempt, error, once } = keyRecord;
   if (once?.shared) {
     const { shared } = once;
     const isForThisCall =
-      shared.attempt >= awaitedAttempt && !fingerprintsDiffer(shared.fingerprint, plan.params.fingerprint);
-    return isForThisCall ? toSucceededReply(record, once) : undefined;
+      shared.attempt >= awaitedAttemptNumber &&
+      !fingerprintsDiffer(shared.fingerprint, oncePlan.params.fingerprint);
+    return isForThisCall ? toSucceededReply(keyRecord, once) : undefined;
   }
-  if (!plan.shareFailure || error === null || state === "succeeded") return undefined;
-  const hasFailed = state === "running" ? attempt > awaitedAttempt : attempt >= awaitedAttempt;
-  return hasFailed ? { state: "failed", error, details: record.result } : undefined;
+  if (!oncePlan.shareFailure || error === null || state === "succeeded") return undefined;
+  const hasFailed = state === "running" ? attempt > awaitedAttemptNumber : attempt >= awaitedAttemptNumber;
+  return hasFailed ? { state: "failed", error, details: keyRecord.result } : undefined;
 }
 
 function toStartResult(rejection: StartRejection): StartResult {

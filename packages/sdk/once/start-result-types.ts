@@ -24,6 +24,6 @@ export type StartResult =
 /**
  * Starts an attempt for the key, or returns why it can't. Doesn't wait.
  *
- * @param awaitedAttempt - The attempt this call waited for, or 0 for none. See `OncePlan.acceptsSharedOutcome`.
+ * @param awaitedAttemptNumber - The attempt this call waited for, or 0 for none. See `OncePlan.acceptsSharedOutcome`.
  */
-export type TryStartAttempt = (awaitedAttempt: number) => Promise<StartResult>;
+export type TryStartAttempt = (awaitedAttemptNumber: number) => Promise<StartResult>;

@@ -5,8 +5,8 @@ import {
   type StoredResult,
   unstorableResult,
 } from "../runs/results/serialize-result.ts";
-import type { StoredThrow, ThrownSuccess } from "../runs/results/thrown-redirect-or-404.ts";
-import { FULL_CODECS } from "../runs/results/value-codecs.ts";
+import type { StoredRedirectOr404, ThrownRedirectOr404 } from "../runs/results/thrown-redirect-or-404.ts";
+import { ALL_CODECS } from "../runs/results/value-codecs.ts";
 import type { SucceededReply } from "./commands/combined-lock-commands.ts";
 import { copyResponse } from "./copy-response.ts";
 
@@ -36,20 +36,20 @@ export async function encodeOnceResult(
 }
 
 function encodeWithFullCodecs(result: unknown, maxLength: number): EncodedResult {
-  return { ...encodeResult(result, maxLength, FULL_CODECS), needsFullCodecs: true };
+  return { ...encodeResult(result, maxLength, ALL_CODECS), needsFullCodecs: true };
 }
 
-export function encodeThrown({ stored }: ThrownSuccess): EncodedResult {
+export function encodeThrown({ stored }: ThrownRedirectOr404): EncodedResult {
   return { json: JSON.stringify(stored), types: THROWN_MARKER };
 }
 
 export type DecodedResult<T> =
   | { readonly result: T; readonly resultDropped?: string }
-  | { readonly thrown: StoredThrow };
+  | { readonly thrown: StoredRedirectOr404 };
 
 /** @throws HoldfastError `unavailable` if the result can't be decoded, which means something else wrote the record. */
 export function decodeOnceResult<T>({ result, resultTypes, remembered }: SucceededReply): DecodedResult<T> {
-  if (resultTypes === THROWN_MARKER) return { thrown: decodeResult(result) as StoredThrow };
+  if (resultTypes === THROWN_MARKER) return { thrown: decodeResult(result) as StoredRedirectOr404 };
   if (!remembered && resultTypes === undefined)
     return { result: undefined as T, resultDropped: "it was too large or not serializable" };
   return { result: decodeResult(result, resultTypes) as T };

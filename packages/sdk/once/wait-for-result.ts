@@ -11,7 +11,7 @@ import type { Busy } from "./start-result-types.ts";
 // Calls waiting on a key don't queue for its lock, because they all want the result at the same time. They subscribe to
 // the key's channel, which announces the end of each attempt. They also poll, because a crash isn't announced.
 
-export interface ResultWait {
+export interface ResultWaiter {
   /**
    * Resolves when it's worth trying again.
    *
@@ -36,27 +36,32 @@ const POLLING_BACKOFF = { firstMs: 50, factor: 1.5, maxMs: 800 };
 const LISTENING_BACKOFF = { firstMs: 1000, factor: 2, maxMs: 5000 };
 
 /** `requestsPerTry` is the number of requests that each try counts toward `maxRequests`. */
-export function createWaitFactory(
+export function createWaiterFactory(
   clock: Clock,
   subscribe: Subscribe | undefined,
   requestsPerTry: number,
-): (plan: OncePlan) => ResultWait {
+): (oncePlan: OncePlan) => ResultWaiter {
   const getStreams = perRequest(() => createKeyEventStreams(clock, subscribe));
-  return (plan) =>
-    createResultWait(clock, getStreams(), plan, Math.floor((plan.budget.waiting - 1) / requestsPerTry));
+  return (oncePlan) =>
+    createResultWaiter(
+      clock,
+      getStreams(),
+      oncePlan,
+      Math.floor((oncePlan.budget.waiting - 1) / requestsPerTry),
+    );
 }
 
-function createResultWait(
+function createResultWaiter(
   clock: Clock,
-  streams: KeyEventStreams,
-  plan: OncePlan,
+  eventStreams: KeyEventStreams,
+  oncePlan: OncePlan,
   maxTries: number,
-): ResultWait {
-  const { lockName, waitMs, signal } = plan;
+): ResultWaiter {
+  const { lockName, waitMs, signal } = oncePlan;
   const startInstant = instant(clock);
-  const remainingMs = () => waitMs - elapsedMs(clock, startInstant);
+  const remainingWaitMs = () => waitMs - elapsedMs(clock, startInstant);
   let triesLeft = maxTries;
-  const isOver = () => remainingMs() <= 0 || triesLeft <= 0;
+  const isOver = () => remainingWaitMs() <= 0 || triesLeft <= 0;
   let listener: KeyListener | undefined;
   /** Whether the stream was already open before the latest try. If so, no notification since that try can be missed. */
   let wasListening = false;
@@ -76,7 +81,7 @@ function createResultWait(
     // Spread a limited number of tries over the whole wait.
     return Math.max(
       Math.min(intervalMs, Math.max(freeInMs + 1, POLLING_BACKOFF.firstMs)),
-      remainingMs() / triesLeft,
+      remainingWaitMs() / triesLeft,
     );
   }
 
@@ -112,17 +117,17 @@ function createResultWait(
           },
           "Another call with this key is still running: try again later, or increase waitMs.",
         );
-      listener ??= streams.listen(lockName);
+      listener ??= eventStreams.listen(lockName);
       const { wakeUps, inbox } = listener;
       if (!wakeUps.open && wakeUps.supported) {
         wasListening = false;
-        await raceTimeout(clock, Math.min(streamOpenWaitMs, remainingMs()), wakeUps.ready(), signal);
+        await raceTimeout(clock, Math.min(streamOpenWaitMs, remainingWaitMs()), wakeUps.ready(), signal);
         streamOpenWaitMs = 0;
       }
       // If the stream opened after the latest try, the attempt may have ended in between without a notification.
       const mayHaveMissedNotification = wakeUps.open && !wasListening;
       if (!mayHaveMissedNotification)
-        await awaitNotification(inbox, Math.min(pollDelayMs(busyResult), remainingMs()));
+        await awaitNotification(inbox, Math.min(pollDelayMs(busyResult), remainingWaitMs()));
       signal?.throwIfAborted();
       wasListening = wakeUps.open;
       triesLeft--;

@@ -4,7 +4,7 @@ import { invalid } from "../core/errors.ts";
 import { createEmitter, type Emit, notify } from "../core/events.ts";
 import { type Clock, type LockEvent, type Locks, type Store, systemClock } from "../core/index.ts";
 import { createTaskMutexes, type TaskMutexes } from "../core/kinds/mutexes.ts";
-import { chooseNamespace, type Namespace } from "../core/store/namespace.ts";
+import { chooseNamespace, type NamespaceProvider } from "../core/store/namespace.ts";
 import { defaultClock } from "../core/store/shared-clock.ts";
 import { chooseStore, STORE_OPTION_NAMES, type StoreOption } from "../core/store/store-option.ts";
 import { checkKeepsValues } from "../core/store/wrong-client-error.ts";
@@ -78,7 +78,7 @@ export interface StoreContextOptions extends CronClientOptions, StoreOption {
 /** A database holding both records and locks, so one script can access both. */
 export interface OwnDatabase {
   readonly store: Store;
-  readonly namespace: Namespace;
+  readonly namespace: NamespaceProvider;
   readonly locks: TaskMutexes;
   readonly emit: Emit;
 }
@@ -126,22 +126,22 @@ export function createStoreContext<Commands extends TaskCommands>(
   if (locks !== undefined && !("store" in options))
     throw invalid(`${apiName}: if you set "locks", set "store" to the store it uses.`);
   const namespace = chooseNamespace(apiName, store, namespaceOption);
-  const commands = namespace.bind((name) => createCommands(store, name, locks));
+  const commands = namespace.bind((namespaceName) => createCommands(store, namespaceName, locks));
   if (locks !== undefined) return createContext(apiName, { commands, locks }, clientOptions);
   const { host: _, ...lockOptions } = clientOptions;
   const mutexes = createTaskMutexes(apiName, { store, namespace: namespaceOption, ...lockOptions });
-  const inspect = async (name: string) => {
-    const [state] = await inspectLocks(store, namespace.current(), [name], {});
-    return state as LockState;
+  const inspect = async (lockName: string) => {
+    const [lockState] = await inspectLocks(store, namespace.current(), [lockName], {});
+    return lockState as LockState;
   };
-  const context = createContext(
+  const clientContext = createContext(
     apiName,
     { commands, locks: { ...mutexes, inspect } },
     clientOptions,
     mutexes,
   );
   return {
-    ...context,
+    ...clientContext,
     database: { store, namespace, locks: mutexes, emit: createEmitter(clientOptions.onEvent) },
   };
 }

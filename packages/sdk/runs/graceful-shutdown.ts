@@ -62,17 +62,18 @@ export function createInFlightRuns(
 
   async function shutDown(until: AbortSignal | undefined): Promise<void> {
     const inFlightState = getInFlightState();
-    const deadline = closeDeadline(clock, until);
-    const release = (lease: LeaseState) =>
+    const getDeadline = closeDeadline(clock, until);
+    const releaseLease = (lease: LeaseState) =>
       releaseInBackground(leaseManagers.get(lease) as LeaseManager, lease);
     try {
-      await (ownedLocksClient?.close({ until }) ?? endLeases(clock, deadline, inFlightState.leases, release));
+      await (ownedLocksClient?.close({ until }) ??
+        endLeases(clock, getDeadline, inFlightState.leases, releaseLease));
     } finally {
       // Wait for requests that withdraw attempts whose functions never ran. Otherwise, the next process would mistake
       // those attempts for crashes.
       await waitWhile(
         clock,
-        () => deadline() + MAX_RELEASE_WAIT_MS,
+        () => getDeadline() + MAX_RELEASE_WAIT_MS,
         () => inFlightState.count > 0,
       );
     }
@@ -98,7 +99,7 @@ export function createInFlightRuns(
 
 export function trackBackgroundWork(
   inFlightRuns: InFlightRuns,
-  background: RunInBackground,
+  runInBackground: RunInBackground,
 ): RunInBackground {
-  return (promise, options) => background(promise.finally(inFlightRuns.begin()), options);
+  return (promise, options) => runInBackground(promise.finally(inFlightRuns.begin()), options);
 }

@@ -44,29 +44,29 @@ const RELEASE_TIMEOUT_MS = 750;
  * ignored.
  */
 export function holdLock(
-  queue: TaskQueue,
-  request: RequestArguments,
+  taskQueue: TaskQueue,
+  requestArgs: RequestArguments,
   lease: Lease,
   requestResolvers: PromiseResolvers,
-  contender: UnsettledRequest,
+  unsettledRequest: UnsettledRequest,
 ): void {
-  const lossController = new AbortController();
-  const { name, mode, callback } = request;
+  const lockLostController = new AbortController();
+  const { name, mode, callback } = requestArgs;
   const { fence } = lease;
   let isRequestSettled = false;
   const stopKeepAlive = keepAlive(lease);
   // The callback could block the thread until the lease expires, so that no timer gets to fire. Check the lease
   // whenever `signal` is read, so `signal` still reports the loss.
-  guardSignal(lossController.signal, () => void lease.signal.aborted);
+  guardSignal(lockLostController.signal, () => void lease.signal.aborted);
   lease.signal.addEventListener("abort", onLost, { once: true });
   if (lease.signal.aborted) onLost();
-  contender.onStolen = () => {
-    if (contender.stolenByFence > fence) handleLoss("it was stolen");
+  unsettledRequest.onStolen = () => {
+    if (unsettledRequest.stolenByFence > fence) handleLoss("it was stolen");
   };
-  contender.onStolen();
+  unsettledRequest.onStolen();
 
   const runCallback = (lock: Lock | null) => startCallback(lease, () => callback(lock));
-  invokeCallback(runCallback, new GrantedLock({ name, mode, fence, signal: lossController.signal })).then(
+  invokeCallback(runCallback, new GrantedLock({ name, mode, fence, signal: lockLostController.signal })).then(
     (value) => releaseAndSettle(() => requestResolvers.resolve(value)),
     (error) => releaseAndSettle(() => requestResolvers.reject(error)),
   );
@@ -96,13 +96,13 @@ export function holdLock(
     const error = new DOMException(`the lock ${JSON.stringify(name)} was lost: ${reason}.`, "AbortError");
     if (cause !== undefined) Object.defineProperty(error, "cause", { value: cause, configurable: true });
     requestResolvers.reject(error);
-    lossController.abort(error);
+    lockLostController.abort(error);
   }
 
   async function releaseAndSettle(settleRequest: () => void): Promise<void> {
     // If the store doesn't respond, stop waiting and let the release continue in the background. Don't report the lock
     // as lost in that case.
-    const pendingRelease = queue.add(() => lease.release()).catch(() => "released");
+    const pendingRelease = taskQueue.add(() => lease.release()).catch(() => "released");
     const releaseOutcome = await raceTimeout(systemClock, RELEASE_TIMEOUT_MS, pendingRelease, undefined);
     if (isRequestSettled) return;
     stopHolding();

@@ -13,10 +13,10 @@ import type { LockInfo, LockManager, LockManagerSnapshot, LockMode } from "./typ
 
 /** Implements the spec's `LockManager`. Methods reject instead of throwing. */
 class WebLockManager {
-  readonly #context: ManagerContext;
+  readonly #managerContext: ManagerContext;
 
-  constructor(context: ManagerContext) {
-    this.#context = context;
+  constructor(managerContext: ManagerContext) {
+    this.#managerContext = managerContext;
   }
 
   get [Symbol.toStringTag](): string {
@@ -26,10 +26,10 @@ class WebLockManager {
   // The spec requires `request.length` to be 2.
   request(name: unknown, optionsOrCallback: unknown, ...rest: unknown[]): Promise<unknown> {
     try {
-      const context = this.#context;
-      const request = convertArguments(name, [optionsOrCallback, ...rest]);
-      checkArguments(request);
-      return requestLock(context, request, toInternalLockName(request.name));
+      const managerContext = this.#managerContext;
+      const requestArgs = convertArguments(name, [optionsOrCallback, ...rest]);
+      checkArguments(requestArgs);
+      return requestLock(managerContext, requestArgs, toInternalLockName(requestArgs.name));
     } catch (error) {
       return Promise.reject(error);
     }
@@ -37,8 +37,8 @@ class WebLockManager {
 
   query(): Promise<LockManagerSnapshot> {
     try {
-      const { locks, queue } = this.#context;
-      return queue().add(() => takeSnapshot(locks));
+      const { locks, queue } = this.#managerContext;
+      return queue().add(() => snapshotLocks(locks));
     } catch (error) {
       return Promise.reject(error);
     }
@@ -74,7 +74,7 @@ export function createLockManager(locks: LocksBelow, options?: LockManagerOption
 const PAGE_SIZE = 1000;
 
 /** The snapshot isn't atomic. */
-async function takeSnapshot(locks: LocksBelow): Promise<LockManagerSnapshot> {
+async function snapshotLocks(locks: LocksBelow): Promise<LockManagerSnapshot> {
   // A lock can appear on two pages. The later entry wins.
   const locksByName = new Map<string, Inspection>();
   let cursor: string | undefined;

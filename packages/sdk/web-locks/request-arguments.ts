@@ -12,11 +12,11 @@ export interface RequestArguments {
 
 type LockRequestOptions = Omit<RequestArguments, "name" | "callback">;
 
-/** `rest` holds the arguments after the name: the callback, optionally preceded by options. */
-export function convertArguments(name: unknown, rest: readonly unknown[]): RequestArguments {
+/** `remainingArgs` holds the arguments after the name: the callback, optionally preceded by options. */
+export function convertArguments(name: unknown, remainingArgs: readonly unknown[]): RequestArguments {
   const lockName = convertString(name, "the lock name");
-  const options = convertOptions(rest.length > 1 ? rest[0] : undefined);
-  const callback = rest.length > 1 ? rest[1] : rest[0];
+  const options = convertOptions(remainingArgs.length > 1 ? remainingArgs[0] : undefined);
+  const callback = remainingArgs.length > 1 ? remainingArgs[1] : remainingArgs[0];
   if (typeof callback !== "function")
     throw new TypeError(
       "request needs a callback: request(name, callback) or request(name, options, callback).",

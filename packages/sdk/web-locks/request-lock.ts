@@ -6,15 +6,15 @@ import type { RequestArguments } from "./request-arguments.ts";
 import type { PromiseResolvers, TaskQueue, UnsettledRequest } from "./task-queue.ts";
 
 export function requestLock(
-  context: ManagerContext,
-  request: RequestArguments,
+  managerContext: ManagerContext,
+  requestArgs: RequestArguments,
   internalLockName: string,
 ): Promise<unknown> {
-  const queue = context.queue();
-  const { contenders } = queue;
-  const { mode, ifAvailable, steal, signal, callback } = request;
-  const { tryOptions, waitOptions } = context.options;
-  const lock = context.locks.readWrite(internalLockName);
+  const taskQueue = managerContext.queue();
+  const { contenders } = taskQueue;
+  const { mode, ifAvailable, steal, signal, callback } = requestArgs;
+  const { tryOptions, waitOptions } = managerContext.options;
+  const lock = managerContext.locks.readWrite(internalLockName);
   const lockForMode = mode === "shared" ? lock.read : lock.write;
   /**
    * Cancels the wait in the store. When the caller's signal aborts, `leaveQueue` aborts this controller, but only after
@@ -23,29 +23,29 @@ export function requestLock(
   const waitController = new AbortController();
   const deferredResult = createDeferred<unknown>();
   /** Set when the request joins the store's queue, and resolved when it leaves. */
-  let queueExit: Deferred<void> | undefined;
+  let queueExitDeferred: Deferred<void> | undefined;
   /** A lease that was granted after the caller's signal aborted. `leaveQueue` releases it. */
-  let lateLease: Lease | undefined;
-  const contender: UnsettledRequest = { name: request.name, stolenByFence: 0 };
+  let leaseGrantedAfterAbort: Lease | undefined;
+  const unsettledRequest: UnsettledRequest = { name: requestArgs.name, stolenByFence: 0 };
   const requestResolvers: PromiseResolvers = {
     resolve(value) {
-      contenders.delete(contender);
+      contenders.delete(unsettledRequest);
       deferredResult.resolve(value);
     },
     reject(reason) {
-      contenders.delete(contender);
+      contenders.delete(unsettledRequest);
       deferredResult.reject(reason);
     },
   };
 
-  contenders.add(contender);
+  contenders.add(unsettledRequest);
   const removeAbortListener = onAbort(signal, onCallerAbort);
-  void queue.add(enterQueue);
+  void taskQueue.add(enterQueue);
   return deferredResult.promise;
 
   function onCallerAbort(): void {
     requestResolvers.reject(signal?.reason);
-    void queue.add(leaveQueue);
+    void taskQueue.add(leaveQueue);
   }
 
   /** Resolves once the request is queued in the store or holds the lock. */
@@ -58,14 +58,19 @@ export function requestLock(
         else requestResolvers.resolve(invokeCallback(callback, null));
         return;
       }
-      const queueEntry = createDeferred<void>();
+      const queueEntryDeferred = createDeferred<void>();
       const onPlace = (queueChange: "taken" | "left") => {
-        if (queueChange === "taken") queueExit = createDeferred();
-        else queueExit?.resolve();
-        queueEntry.resolve();
+        if (queueChange === "taken") queueExitDeferred = createDeferred();
+        else queueExitDeferred?.resolve();
+        queueEntryDeferred.resolve();
       };
-      const lease = lockForMode.acquire({ ...waitOptions, steal, signal: waitController.signal, onPlace });
-      await Promise.race([queueEntry.promise, lease.then(onGranted, onFailed)]);
+      const leasePromise = lockForMode.acquire({
+        ...waitOptions,
+        steal,
+        signal: waitController.signal,
+        onPlace,
+      });
+      await Promise.race([queueEntryDeferred.promise, leasePromise.then(onGranted, onFailed)]);
     } catch (error) {
       onFailed(error);
     }
@@ -73,25 +78,25 @@ export function requestLock(
 
   /** Resolves once the store has removed the request, so later requests don't see it. */
   async function leaveQueue(): Promise<void> {
-    if (queueExit && !lateLease) {
+    if (queueExitDeferred && !leaseGrantedAfterAbort) {
       waitController.abort(signal?.reason);
-      await queueExit.promise;
+      await queueExitDeferred.promise;
     }
-    await lateLease?.release().catch(() => {});
+    await leaseGrantedAfterAbort?.release().catch(() => {});
   }
 
   function onGranted(lease: Lease): void {
     removeAbortListener();
-    if (signal?.aborted) lateLease = lease;
-    queueExit?.resolve();
-    if (lateLease) return;
+    if (signal?.aborted) leaseGrantedAfterAbort = lease;
+    queueExitDeferred?.resolve();
+    if (leaseGrantedAfterAbort) return;
     if (steal)
-      for (const otherContender of [...contenders]) {
-        if (otherContender.name !== request.name) continue;
-        otherContender.stolenByFence = Math.max(otherContender.stolenByFence, lease.fence);
-        otherContender.onStolen?.();
+      for (const otherRequest of [...contenders]) {
+        if (otherRequest.name !== requestArgs.name) continue;
+        otherRequest.stolenByFence = Math.max(otherRequest.stolenByFence, lease.fence);
+        otherRequest.onStolen?.();
       }
-    holdLock(queue, request, lease, requestResolvers, contender);
+    holdLock(taskQueue, requestArgs, lease, requestResolvers, unsettledRequest);
   }
 
   function onFailed(error: unknown): void {

@@ -1,11 +1,11 @@
 import { z } from "@hono/zod-openapi";
 import {
-  duration,
+  durationMsSchema,
   keyCursor,
   lockName,
   prefix,
   sinceQueryParam,
-  timestamp,
+  timestampSchema,
   ttlMs,
 } from "./common-schemas.ts";
 import { SCOPES } from "./shared-types.ts";
@@ -54,7 +54,7 @@ export const createKeyBody = z
     tenant: tenant.optional().describe("Only the operator key can specify a tenant other than its own."),
     ...permissionFields,
     prefixes: permissionFields.prefixes.default([""]),
-    expiresAt: timestamp.optional(),
+    expiresAt: timestampSchema.optional(),
   })
   .openapi("CreateKey");
 
@@ -68,20 +68,22 @@ export const keyInfo = z
     label: z.string(),
     tenant: tenant.optional().describe("Omitted for the operator's own keys."),
     ...permissionFields,
-    createdAt: timestamp,
+    createdAt: timestampSchema,
     createdBy: z.string(),
-    expiresAt: timestamp.optional(),
-    lastUsedAt: timestamp.optional().describe("Accurate to the minute. Omitted if no use has been recorded."),
+    expiresAt: timestampSchema.optional(),
+    lastUsedAt: timestampSchema
+      .optional()
+      .describe("Accurate to the minute. Omitted if no use has been recorded."),
   })
   .openapi("KeyInfo");
 
-export const createdKey = keyInfo
+export const createdKeyResponse = keyInfo
   .extend({
     key: z.string().describe("The full API key. It's shown only once and isn't stored."),
   })
   .openapi("CreatedKey");
 
-export const keyList = z
+export const keyListResponse = z
   .object({
     keys: z.array(keyInfo).describe("Oldest first."),
     total: z.int().min(0).describe("The total number of keys across all pages."),
@@ -103,7 +105,7 @@ export const keysQuery = z.strictObject({
   limit: z.coerce.number().pipe(z.int().min(1).max(1000)).default(1000),
 });
 
-export const keyId = z.string().regex(/^[0-9A-Za-z]{12}$/, "must be a key ID (12 letters and digits)");
+export const keyIdSchema = z.string().regex(/^[0-9A-Za-z]{12}$/, "must be a key ID (12 letters and digits)");
 
 /** Response schema for the caller's identity and permissions. */
 export const me = z
@@ -126,10 +128,10 @@ export const me = z
   })
   .openapi("Me");
 
-export const auditEntry = z
+export const auditEntrySchema = z
   .object({
     id: z.string(),
-    at: timestamp,
+    at: timestampSchema,
     actor: z.string(),
     actorLabel: z.string().optional().describe("The label of the actor's key."),
     action: z.enum([
@@ -153,10 +155,10 @@ export const auditQuery = z.strictObject({
   limit: z.coerce.number().pipe(z.int().min(1).max(1000)).default(200),
 });
 
-export const auditResponse = z.object({ entries: z.array(auditEntry) }).openapi("Audit");
+export const auditResponse = z.object({ entries: z.array(auditEntrySchema) }).openapi("Audit");
 
 export const livenessResponse = z.object({ status: z.literal("ok") }).openapi("Alive");
 
 export const healthResponse = z
-  .object({ status: z.literal("ok"), storeMs: duration.optional() })
+  .object({ status: z.literal("ok"), storeMs: durationMsSchema.optional() })
   .openapi("Health");

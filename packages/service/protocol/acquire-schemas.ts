@@ -1,13 +1,13 @@
 import { z } from "@hono/zod-openapi";
 import {
   attemptHash,
-  duration,
+  durationMsSchema,
   fence,
   LIMITS,
   leaseMode,
   lockName,
   metadata,
-  timestamp,
+  timestampSchema,
   token,
   ttlMs,
   waitedMs,
@@ -15,14 +15,14 @@ import {
 } from "./common-schemas.ts";
 
 /** Schema for a client's notification channel: `wake:` plus 22 random base64url characters chosen by the client. */
-export const wakeChannel = z
+export const wakeUpChannelSchema = z
   .string()
   .regex(/^wake:[\w-]{22}$/, 'must be "wake:" followed by 22 base64url characters')
   .openapi({ example: "wake:2v0Tq8sYc1LzRaP5dXmK3w" });
 
-const inQueueOptions = z
+const asyncWaitOptions = z
   .strictObject({
-    channel: wakeChannel,
+    channel: wakeUpChannelSchema,
     nonce: token.describe("Identifies this waiter's wake-up notifications."),
     forMs: z.int().min(0).max(2_147_483_647).describe("The maximum time to wait, or 0 for no limit."),
     waitedMs: waitedMs
@@ -35,7 +35,7 @@ const inQueueOptions = z
       "Quorum (multi-node) locks have no queue, so they return 409 `held` with the retry delay in `retryInMs`.",
   );
 
-const attemptFields = {
+const acquireAttemptFields = {
   ttlMs: ttlMs.default(30_000).describe("How long the lease lasts unless it is extended."),
   waitMs: within(LIMITS.waitMs)
     .default(10_000)
@@ -65,7 +65,7 @@ export const acquireBody = z
         "The semaphore's total permits. Your request is only granted if usage stays within this limit.",
       ),
     weight: within(LIMITS.permits).optional().describe("How many permits to acquire. Default: 1."),
-    ...attemptFields,
+    ...acquireAttemptFields,
     fair: z
       .boolean()
       .default(true)
@@ -81,7 +81,7 @@ export const acquireBody = z
       .describe(
         "Force-releases and acquires the lock in one step. Requires the `locks:take-over` or `locks:admin` scope.",
       ),
-    inQueue: inQueueOptions.optional(),
+    inQueue: asyncWaitOptions.optional(),
   })
   .refine((body) => (body.kind === "semaphore") === (body.permits !== undefined), {
     path: ["permits"],
@@ -104,7 +104,7 @@ export const acquireAllBody = z
       .min(1)
       .max(LIMITS.names.max)
       .refine((names) => new Set(names).size === names.length, "must not contain duplicates"),
-    ...attemptFields,
+    ...acquireAttemptFields,
   })
   .openapi("AcquireAll", { example: { names: ["account:1", "account:2"], ttlMs: 60_000 } });
 
@@ -118,21 +118,21 @@ export const lease = z
     attemptId: token,
     fence,
     mode: leaseMode,
-    expiresAt: timestamp.describe("When the lease expires, according to the service's clock."),
-    remainingMs: duration.describe(
+    expiresAt: timestampSchema.describe("When the lease expires, according to the service's clock."),
+    remainingMs: durationMsSchema.describe(
       "How long you can rely on the lease. On your own clock, count from the time you sent the request plus `waitedMs`.",
     ),
-    waitedMs: duration.describe("How long the service spent on the request."),
+    waitedMs: durationMsSchema.describe("How long the service spent on the request."),
     ttlMs,
-    storeTime: timestamp.optional().describe("The database server's time when it replied."),
+    storeTime: timestampSchema.optional().describe("The database server's time when it replied."),
   })
   .openapi("Lease");
 
 export const leaseResponse = z.object({ lease }).openapi("LeaseAnswer");
 
-const busyFields = {
-  freeInMs: duration.describe("Time until the current lease expires, unless it's extended."),
-  heldForMs: duration.describe("Time since the lock was last granted."),
+const busyLockFields = {
+  freeInMs: durationMsSchema.describe("Time until the current lease expires, unless it's extended."),
+  heldForMs: durationMsSchema.describe("Time since the lock was last granted."),
 };
 
 export const queuedResponse = z
@@ -140,8 +140,8 @@ export const queuedResponse = z
     queued: z.object({
       position: z.int().min(1).describe("The position in the queue, starting at 1."),
       hash: attemptHash.describe("The hash that identifies this waiter when you inspect the lock."),
-      ...busyFields,
-      storeTime: timestamp,
+      ...busyLockFields,
+      storeTime: timestampSchema,
     }),
   })
   .openapi("Queued");

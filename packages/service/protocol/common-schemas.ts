@@ -20,7 +20,7 @@ export const LIMITS = {
  * Zod's `max` counts code points, which can take two units. `lockName` also rejects unpaired surrogates, which can't be
  * URL-encoded.
  */
-const nameString = z
+const nameStringSchema = z
   .string()
   .max(LIMITS.nameLength.max, { abort: true })
   .refine(
@@ -29,13 +29,13 @@ const nameString = z
   );
 
 /** Schema for a lock name. */
-export const lockName = nameString
+export const lockName = nameStringSchema
   .min(1)
   .refine((name) => !/\p{Surrogate}/u.test(name), "must be well-formed Unicode")
   .openapi({ description: "The lock's name: 1 to 512 UTF-16 code units.", example: "invoice:42" });
 
 /** Schema for a lock name prefix. */
-export const prefix = nameString.describe("A lock name prefix.");
+export const prefix = nameStringSchema.describe("A lock name prefix.");
 
 /** Schema for an owner token or attempt ID. */
 export const token = z
@@ -77,7 +77,7 @@ export const jobCursor = cursorSchema("\\.?");
 export const lockCursor = cursorSchema("(?:\\d{1,2}\\.)?", "after-[\\w-]+");
 const ISO_8601 = /^\d{4}-\d\d-\d\d(?:T\d\d:\d\d(?::\d\d(?:\.\d+)?)?(?:Z|[+-]\d\d:?\d\d))?$/i;
 /** Milliseconds since the epoch. */
-export const timestamp = z.int().min(0).openapi({ example: 1_795_256_641_773 });
+export const timestampSchema = z.int().min(0).openapi({ example: 1_795_256_641_773 });
 /** A timestamp in a query string. Also accepts ISO 8601, which is easier to type. */
 export const sinceQueryParam = z
   .preprocess(
@@ -92,7 +92,7 @@ export const sinceQueryParam = z
     description: "Milliseconds since the epoch, or ISO 8601 with a time zone.",
     example: 1_795_256_641_773,
   });
-export const duration = z.int().min(0);
+export const durationMsSchema = z.int().min(0);
 /** How long the client has waited. The service can't measure waits between requests. Maximum: 2,147,483,647. */
 export const waitedMs = z.int().min(0).max(2_147_483_647);
 export const leaseMode = z.enum(["exclusive", "shared"]);
@@ -106,7 +106,7 @@ export const attemptHash = z
 export const jwtSubject = z
   .string()
   .describe("The `sub` claim in the requester's JWT. Unlike `metadata`, it's verified by the service.");
-export const holderQuery = z.string().trim().min(1).max(100).optional().openapi({
+export const holderFilterParam = z.string().trim().min(1).max(100).optional().openapi({
   description:
     "Filter by holder. Matches a name from the holder's metadata (such as a hostname), its key's label, or the start of its hash.",
   example: "build-3",

@@ -1,25 +1,25 @@
 import { z } from "@hono/zod-openapi";
 import {
   attemptHash,
-  duration,
+  durationMsSchema,
   fence,
-  holderQuery,
+  holderFilterParam,
   leaseMode,
   lockKind,
   lockName,
   prefix,
   sinceQueryParam,
-  timestamp,
+  timestampSchema,
 } from "./common-schemas.ts";
-import { freshnessFields, lockRow } from "./inspect-schemas.ts";
-import { jobState } from "./job-schemas.ts";
+import { listFreshnessFields, lockRowSchema } from "./inspect-schemas.ts";
+import { jobStateSchema } from "./job-schemas.ts";
 import { EVENT_TYPES, type LockEventBody } from "./shared-types.ts";
 
 /** Schema for a lock history event. The history only covers requests through this service. */
 export const lockEvent = z
   .object({
     id: z.string().openapi({ description: "IDs increase over time.", example: "1795256582079-0" }),
-    at: timestamp,
+    at: timestampSchema,
     type: z.enum(EVENT_TYPES),
     name: lockName,
     actor: z.string().describe("Who sent the request: the API key's ID or the JWT's subject."),
@@ -34,16 +34,16 @@ export const lockEvent = z
         "The holder's or waiter's name from its request metadata, such as a hostname. If a force-released holder has no name, this is the actor that acquired the lock.",
       ),
     fence: fence.optional(),
-    waitedMs: duration.optional(),
-    heldMs: duration.optional(),
-    expiresAt: timestamp.optional(),
+    waitedMs: durationMsSchema.optional(),
+    heldMs: durationMsSchema.optional(),
+    expiresAt: timestampSchema.optional(),
     reason: z.string().optional(),
   })
   .openapi("LockEvent") satisfies z.ZodType<LockEventBody>;
 
 export const historyQuery = z.strictObject({
   name: lockName.optional(),
-  holder: holderQuery,
+  holder: holderFilterParam,
   prefix: prefix.optional(),
   since: sinceQueryParam.optional(),
   limit: z.coerce.number().pipe(z.int().min(1).max(1000)).default(200),
@@ -65,35 +65,35 @@ export const overviewResponse = z
   .object({
     minutes: z.array(
       z.object({
-        at: timestamp,
+        at: timestampSchema,
         grants: z.int().min(0),
         contended: z.int().min(0).describe("Acquisitions that had to wait, plus waits that timed out."),
         losses: z.int().min(0),
-        waitP50Ms: duration.optional(),
-        waitP99Ms: duration.optional(),
+        waitP50Ms: durationMsSchema.optional(),
+        waitP99Ms: durationMsSchema.optional(),
       }),
     ),
     complete: z.boolean().describe("False if the history doesn't cover the whole requested period."),
   })
   .openapi("Overview");
 
-const topTen = <T extends z.ZodType>(rowSchema: T) => z.array(rowSchema).max(10);
+const topTenArray = <T extends z.ZodType>(rowSchema: T) => z.array(rowSchema).max(10);
 
-const problemJob = z
+const problemJobSchema = z
   .object({
     job: z.string(),
-    state: jobState,
+    state: jobStateSchema,
     overdue: z.boolean(),
     occurrence: z.string().nullable().describe("The occurrence (scheduled time or ID) of the latest run."),
-    startedAt: timestamp.nullable(),
-    lastSucceededAt: timestamp.nullable(),
+    startedAt: timestampSchema.nullable(),
+    lastSucceededAt: timestampSchema.nullable(),
     error: z.string().nullable(),
   })
   .openapi("JobInTrouble");
 
 export const stuckResponse = z
   .object({
-    asOf: timestamp,
+    asOf: timestampSchema,
     locks: z.object({
       total: z.int().min(0),
       waiting: z
@@ -107,23 +107,23 @@ export const stuckResponse = z
         .describe(
           "The number of queues whose counts may still include stale (disconnected or timed-out) waiters.",
         ),
-      mostWaited: topTen(lockRow).describe("The longest queues."),
-      longestHeld: topTen(lockRow).describe(
+      mostWaited: topTenArray(lockRowSchema).describe("The longest queues."),
+      longestHeld: topTenArray(lockRowSchema).describe(
         "The longest-held locks. A shared lock is ranked by its first lease to expire, which may not be its oldest.",
       ),
-      ...freshnessFields,
+      ...listFreshnessFields,
     }),
-    losses: topTen(lockEvent).describe(
+    losses: topTenArray(lockEvent).describe(
       "Leases that expired or were lost while in use, and force-released locks. Newest first.",
     ),
     jobs: z.object({
       total: z.int().min(0),
       inTrouble: z.int().min(0),
-      worst: topTen(problemJob).describe(
+      worst: topTenArray(problemJobSchema).describe(
         "Jobs that are overdue, failed, or abandoned, longest-standing first.",
       ),
       complete: z.boolean().describe("False if there are too many jobs to read them all."),
-      readAt: timestamp.describe(
+      readAt: timestampSchema.describe(
         "When the full job list was last read. Failures since then are still included.",
       ),
     }),

@@ -1,9 +1,9 @@
 import { z } from "@hono/zod-openapi";
 import {
   attemptHash,
-  duration,
+  durationMsSchema,
   fence,
-  holderQuery,
+  holderFilterParam,
   jwtSubject,
   LIMITS,
   lockCursor,
@@ -11,7 +11,7 @@ import {
   lockName,
   metadata,
   prefix,
-  timestamp,
+  timestampSchema,
   token,
   within,
 } from "./common-schemas.ts";
@@ -34,7 +34,7 @@ const sortAndFilterFields = {
     .max(512)
     .optional()
     .describe("Only locks whose name contains this string (case-insensitive)."),
-  holder: holderQuery,
+  holder: holderFilterParam,
   queue: z.enum(["waiting"]).optional().describe("Only locks with waiters."),
 };
 
@@ -50,14 +50,14 @@ const holderFields = {
     .describe(
       "Who acquired the lock through this service, if known: the key's label, the JWT's subject, or `operator`.",
     ),
-  since: timestamp,
-  renewedAt: timestamp
+  since: timestampSchema,
+  renewedAt: timestampSchema
     .optional()
     .describe("When the lease was last extended. Equals `since` if it never was."),
-  expiresAt: timestamp,
+  expiresAt: timestampSchema,
 };
 
-const holder = z
+const holderSchema = z
   .object({
     ...holderFields,
     user: jwtSubject.optional(),
@@ -67,7 +67,7 @@ const holder = z
   })
   .openapi("Holder");
 
-const waiter = z
+const waiterSchema = z
   .object({
     hash: attemptHash,
     position: z.int().min(1),
@@ -79,7 +79,7 @@ const waiter = z
       .optional()
       .describe("Who is waiting through this service, if known: the key's label or the JWT's subject."),
     user: jwtSubject.optional(),
-    since: timestamp,
+    since: timestampSchema,
     gone: z
       .boolean()
       .optional()
@@ -96,8 +96,8 @@ const nodeFields = {
     .describe(
       "`voting`: the node takes part in the quorum. `barred`: it's new or recovering and can't vote yet. `silent`: it isn't responding. `refused`: it's returning errors.",
     ),
-  latencyMs: duration.describe("The response time."),
-  barredForMs: duration.describe("Time until the node can vote, or 0 if it isn't `barred`."),
+  latencyMs: durationMsSchema.describe("The response time."),
+  barredForMs: durationMsSchema.describe("Time until the node can vote, or 0 if it isn't `barred`."),
 };
 
 export const nodesResponse = z
@@ -108,7 +108,7 @@ export const nodesResponse = z
   })
   .openapi("Nodes");
 
-const nodeVote = z
+const nodeVoteSchema = z
   .object({
     ...nodeFields,
     holder: attemptHash.optional().describe("The holder that the node voted for."),
@@ -116,7 +116,7 @@ const nodeVote = z
   })
   .openapi("NodeVote");
 
-export const inspection = z
+export const lockInspectionSchema = z
   .object({
     name: lockName,
     kind: lockKind.optional().describe("Omitted if the lock is unknown."),
@@ -129,19 +129,19 @@ export const inspection = z
     held: z.boolean(),
     capacity: z.int().min(0),
     used: z.int().min(0).describe("The sum of the holders' weights."),
-    holders: z.array(holder).describe("The first 100 holders."),
-    waiters: z.array(waiter).describe("The first 100 waiters. `waiting` has the total count."),
+    holders: z.array(holderSchema).describe("The first 100 holders."),
+    waiters: z.array(waiterSchema).describe("The first 100 waiters. `waiting` has the total count."),
     waiting: z.int().min(0),
     lastFence: z.int().min(0),
     nodes: z
-      .array(nodeVote)
+      .array(nodeVoteSchema)
       .optional()
       .describe("For a quorum, each node's state and what it has stored for this lock."),
-    asOf: timestamp.describe("When this state was read."),
+    asOf: timestampSchema.describe("When this state was read."),
   })
   .openapi("Inspection");
 
-export const lockRow = z
+export const lockRowSchema = z
   .object({
     name: lockName,
     kind: z.string(),
@@ -163,7 +163,7 @@ export const lockRow = z
       ),
     lastFence: z.int().min(0),
     holder: z.object(holderFields).optional().describe("The first holder."),
-    waitingSince: timestamp
+    waitingSince: timestampSchema
       .optional()
       .describe(
         "When the first non-stale waiter joined the queue. Only set in sorted lists, and omitted if there is none.",
@@ -171,7 +171,7 @@ export const lockRow = z
   })
   .openapi("LockRow");
 
-export const listQuery = z.strictObject({
+export const listLocksQuery = z.strictObject({
   prefix: prefix.optional(),
   cursor: lockCursor.optional(),
   limit: z.coerce.number().pipe(within(LIMITS.page)).default(50),
@@ -183,33 +183,33 @@ export const listQuery = z.strictObject({
   ...sortAndFilterFields,
 });
 
-export const freshnessFields = {
+export const listFreshnessFields = {
   complete: z
     .boolean()
     .describe(
       "False if locks may be missing, either because there are more than 50,000 or because no recent database scan has finished. The scan finds locks that SDKs acquire without going through this service.",
     ),
-  readAt: timestamp.describe("When the locks were read."),
-  scannedAt: timestamp
+  readAt: timestampSchema.describe("When the locks were read."),
+  scannedAt: timestampSchema
     .optional()
     .describe(
       "Locks acquired directly by SDKs after this time may not be listed. Omitted until the first scan finishes.",
     ),
 };
 
-export const lockPage = z
+export const lockPageResponse = z
   .object({
-    locks: z.array(lockRow),
-    asOf: timestamp,
+    locks: z.array(lockRowSchema),
+    asOf: timestampSchema,
     total: z
       .int()
       .min(0)
       .optional()
       .describe("The total number of locks across all pages. Only set in sorted lists."),
     // Only in sorted lists.
-    ...z.object(freshnessFields).partial().shape,
+    ...z.object(listFreshnessFields).partial().shape,
     inspections: z
-      .array(inspection)
+      .array(lockInspectionSchema)
       .optional()
       .describe(
         "Each lock's full state. Only set with `details=true`, which also omits `holder` from an unsorted list's rows.",
@@ -218,7 +218,7 @@ export const lockPage = z
   })
   .openapi("LockPage");
 
-export const breakBody = z
+export const forceReleaseBody = z
   .strictObject({
     reason: z.string().trim().min(1).max(200).optional(),
     attemptId: token
@@ -237,7 +237,7 @@ export const breakBody = z
   })
   .openapi("Break");
 
-export const breakResponse = z
+export const forceReleaseResponse = z
   .object({
     broken: z.boolean().describe("Whether a lease was force-released."),
     changed: z

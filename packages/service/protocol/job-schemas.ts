@@ -1,20 +1,20 @@
 import { TASK_LIMITS as LIMITS } from "@holdfast/sdk/cron";
 import { z } from "@hono/zod-openapi";
-import { duration, fence, jobCursor, metadata, timestamp, within } from "./common-schemas.ts";
-import { job, nowField } from "./task-schemas.ts";
+import { durationMsSchema, fence, jobCursor, metadata, timestampSchema, within } from "./common-schemas.ts";
+import { job, serverTimeField } from "./task-schemas.ts";
 
-const jobRun = z
+const jobRunSchema = z
   .object({
     id: z.string(),
     job,
     occurrence: z.string(),
-    scheduledAt: timestamp.nullable(),
+    scheduledAt: timestampSchema.nullable(),
     state: z.enum(["running", "succeeded", "failed", "abandoned", "skipped"]),
     why: z.enum(["succeeded", "running", "too-soon", "overlap", "exhausted"]).optional(),
     attempt: z.int(),
     fence: z.union([z.literal(0), fence]),
-    startedAt: timestamp,
-    endedAt: timestamp.nullable(),
+    startedAt: timestampSchema,
+    endedAt: timestampSchema.nullable(),
     host: z.string().nullable(),
     metadata: metadata.nullable(),
     error: z.string().nullable(),
@@ -24,30 +24,30 @@ const jobRun = z
 const jobRecordFields = {
   schedule: z.string().nullable(),
   timeZone: z.string().nullable(),
-  scheduledSince: timestamp
+  scheduledSince: timestampSchema
     .nullable()
     .optional()
     .describe("When the job first ran with this schedule, or null if unknown."),
-  missedAfterMs: duration
+  missedAfterMs: durationMsSchema
     .nullable()
     .optional()
     .describe("How long after its scheduled time a run is considered missed, or null if not configured."),
-  lastSucceededAt: timestamp.nullable(),
-  succeededUntil: timestamp
+  lastSucceededAt: timestampSchema.nullable(),
+  succeededUntil: timestampSchema
     .nullable()
     .optional()
     .describe(
       "The latest scheduled time whose run succeeded, or null if unknown. For a run with only an ID, its start time.",
     ),
-  lastFailedAt: timestamp.nullable().optional(),
+  lastFailedAt: timestampSchema.nullable().optional(),
   lastError: z.string().nullable().optional().describe("The error from the most recent failure."),
 };
 
-export const jobPath = z.object({ job: job.openapi({ param: { name: "job", in: "path" } }) });
+export const jobPathParams = z.object({ job: job.openapi({ param: { name: "job", in: "path" } }) });
 export const jobQuery = z.strictObject({
   limit: z.coerce.number().pipe(within(LIMITS.runs)).default(50),
 });
-export const jobState = z
+export const jobStateSchema = z
   .enum(["running", "succeeded", "failed", "abandoned", "missed"])
   .nullable()
   .describe(
@@ -55,9 +55,9 @@ export const jobState = z
   );
 
 const jobStatusFields = {
-  state: jobState,
+  state: jobStateSchema,
   error: z.string().nullable().describe("The latest error or crash since the last success."),
-  nextAt: timestamp.nullable(),
+  nextAt: timestampSchema.nullable(),
   overdue: z
     .boolean()
     .describe(
@@ -65,17 +65,17 @@ const jobStatusFields = {
     ),
 };
 
-export const jobHistory = z
+export const jobHistoryResponse = z
   .object({
-    ...nowField,
+    ...serverTimeField,
     ...jobRecordFields,
     ...jobStatusFields,
     missed: z
-      .array(timestamp)
+      .array(timestampSchema)
       .describe(
         "Scheduled times when the job wasn't triggered, between or after the listed runs. Up to 100, newest first.",
       ),
-    runs: z.array(jobRun).describe("Newest first."),
+    runs: z.array(jobRunSchema).describe("Newest first."),
   })
   .openapi("JobHistory");
 
@@ -84,15 +84,15 @@ export const jobsQuery = z.strictObject({
   cursor: jobCursor.optional(),
   limit: z.coerce.number().pipe(within(LIMITS.runs)).default(12).describe("The number of runs per job."),
 });
-export const jobPage = z
+export const jobPageResponse = z
   .object({
     jobs: z.array(
       z.object({
         job,
-        ...nowField,
+        ...serverTimeField,
         ...jobRecordFields,
         ...jobStatusFields,
-        runs: z.array(jobRun),
+        runs: z.array(jobRunSchema),
       }),
     ),
     cursor: z.string().optional().describe("The cursor for the next page. Omitted on the last page."),
@@ -113,17 +113,17 @@ export const runAgainBody = z
   })
   .openapi("RunAgain");
 
-const reopenState = z
+const reopenResultSchema = z
   .enum(["reopened", "succeeded", "running", "unknown"])
   .describe(
     "`reopened` means the occurrence will run the next time it's triggered. Other values explain why nothing changed.",
   );
 
-export const runAgainResponse = z.object({ state: reopenState }).openapi("RanAgain");
+export const runAgainResponse = z.object({ state: reopenResultSchema }).openapi("RanAgain");
 
 const runIdFields = { job: z.string().min(1).max(256), occurrence: runAgainBody.shape.occurrence };
 
-export const runManyAgainBody = z
+export const bulkRerunBody = z
   .strictObject({
     runs: z.array(z.strictObject(runIdFields)).min(1).max(100),
     force: runAgainBody.shape.force,
@@ -133,10 +133,10 @@ export const runManyAgainBody = z
     example: { runs: [{ job: "nightly", occurrence: "2026-11-21T02:00:00.000Z" }] },
   });
 
-export const runManyAgainResponse = z
+export const bulkRerunResponse = z
   .object({
     runs: z
-      .array(z.object({ ...runIdFields, state: reopenState }))
+      .array(z.object({ ...runIdFields, state: reopenResultSchema }))
       .describe("In the same order as the request."),
   })
   .openapi("RanManyAgain");

@@ -2,13 +2,13 @@ import { isChannel } from "@holdfast/sdk/commands";
 import { MODE_CHECK_FENCE } from "@holdfast/sdk/internal";
 import { z } from "@hono/zod-openapi";
 import {
-  duration,
+  durationMsSchema,
   fence,
   LIMITS,
   leaseMode,
   lockName,
   releaseOutcome,
-  timestamp,
+  timestampSchema,
   token,
   ttlMs,
   waitedMs,
@@ -48,7 +48,7 @@ export const releaseBody = z
     fence: fence
       .optional()
       .describe("The lease's fencing token. If you send it, a retry returns the same outcome."),
-    expiresAt: timestamp
+    expiresAt: timestampSchema
       .optional()
       .describe(
         "The lease's expiry time. If you send it, an expired lease is reported as `expired` instead of `lost`.",
@@ -59,7 +59,7 @@ export const releaseBody = z
 
 export const releaseResponse = z.object({ outcome: releaseOutcome }).openapi("Released");
 
-export const convertBody = z
+export const convertModeBody = z
   .strictObject({
     ...leaseIdFields,
     fence: fence.describe(
@@ -69,13 +69,13 @@ export const convertBody = z
   })
   .openapi("Convert");
 
-export const convertResponse = z.object({ fence, remainingMs: duration }).openapi("Converted");
+export const convertModeResponse = z.object({ fence, remainingMs: durationMsSchema }).openapi("Converted");
 
 export const resizeBody = z
   .strictObject({ permits: within(LIMITS.permits), attemptId: token.optional() })
   .openapi("Resize");
 
-const leaseList = <T extends z.ZodType>(leaseSchema: T) =>
+const leaseArraySchema = <T extends z.ZodType>(leaseSchema: T) =>
   z.array(leaseSchema).min(LIMITS.names.min).max(LIMITS.names.max);
 
 const minFence = fence
@@ -86,7 +86,7 @@ const minFence = fence
 
 export const extendAllBody = z
   .strictObject({
-    leases: leaseList(
+    leases: leaseArraySchema(
       z.strictObject({ name: lockName, owner: token, attemptId: token, ttlMs, minFence, ...waitTimeFields }),
     ),
   })
@@ -94,14 +94,16 @@ export const extendAllBody = z
 
 export const extendAllResponse = z
   .object({
-    remainingMs: z.array(duration).describe("The time left on each lease, or 0 if it's no longer held."),
+    remainingMs: z
+      .array(durationMsSchema)
+      .describe("The time left on each lease, or 0 if it's no longer held."),
   })
   .openapi("ExtendedAll");
 
 export const releaseAllBody = z
   .strictObject({
     ...leaseIdFields,
-    leases: leaseList(z.strictObject({ name: lockName, fence })),
+    leases: leaseArraySchema(z.strictObject({ name: lockName, fence })),
     ...waitTimeFields,
   })
   .openapi("ReleaseAll");
@@ -129,7 +131,7 @@ export const countDownResponse = z
   .object({ remaining: z.int().min(0).describe("The remaining count. At 0, the latch is open.") })
   .openapi("CountedDown");
 
-export const wakeUpsBody = z
+export const subscribeWakeUpsBody = z
   .strictObject({
     channel: z
       .string()

@@ -12,10 +12,10 @@ export interface FieldError {
 }
 
 /** Details returned when a lock isn't acquired. */
-type WaitFields = { [Field in keyof typeof WAIT_FIELDS]?: number | undefined };
+type WaitStateFields = { [Field in keyof typeof WAIT_FIELDS]?: number | undefined };
 
 /** The body of an error response (RFC 9457). */
-export interface ProblemBody extends WaitFields {
+export interface ProblemBody extends WaitStateFields {
   type: string;
   title: string;
   status: number;
@@ -133,7 +133,7 @@ const DISPLAY_NAME_FIELDS = [
   ...["host", "hostname", "worker", "instance", "pod", "machine"],
   ...["user", "actor", "service", "name", "id"],
 ];
-const MAX_NAME_LENGTH = 60;
+const MAX_DISPLAY_NAME_LENGTH = 60;
 
 /** Returns a readable name for a holder or waiter from its metadata, if there is one. */
 export function displayNameFromMetadata(metadata: unknown): string | undefined {
@@ -146,7 +146,7 @@ export function displayNameFromMetadata(metadata: unknown): string | undefined {
 
 function toDisplayName(value: unknown): string | undefined {
   const text = typeof value === "number" ? String(value) : value;
-  return typeof text === "string" && /^[^\n]*\S[^\n]*$/.test(text) && text.length <= MAX_NAME_LENGTH
+  return typeof text === "string" && /^[^\n]*\S[^\n]*$/.test(text) && text.length <= MAX_DISPLAY_NAME_LENGTH
     ? text
     : undefined;
 }

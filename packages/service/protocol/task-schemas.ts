@@ -1,6 +1,6 @@
 import { TASK_LIMITS as LIMITS } from "@holdfast/sdk/cron";
 import { z } from "@hono/zod-openapi";
-import { duration, metadata, timestamp, token, within } from "./common-schemas.ts";
+import { durationMsSchema, metadata, timestampSchema, token, within } from "./common-schemas.ts";
 
 /** Request bodies for the `holdfast/cron` commands, covering job occurrences and `once` keys. */
 
@@ -42,7 +42,7 @@ export const beginBody = z
       .max(LIMITS.attempts.max)
       .describe("The maximum number of attempts, or 0 for no limit."),
     lockAtLeastForMs: z.int().min(0).max(LIMITS.lockAtMostForMs.max),
-    scheduledAt: timestamp.nullable(),
+    scheduledAt: timestampSchema.nullable(),
     schedule: z.string().max(256).nullable(),
     timeZone: z.string().max(64).nullable(),
     missedAfterMs: within(LIMITS.missedAfterMs)
@@ -55,7 +55,7 @@ export const beginBody = z
   })
   .openapi("BeginTask");
 
-export const nowField = { now: timestamp.describe("The database server's current time.") };
+export const serverTimeField = { now: timestampSchema.describe("The database server's current time.") };
 const result = z.string().nullable().describe("The JSON-encoded result.");
 const resultTypes = z
   .string()
@@ -66,33 +66,38 @@ export const beginResponse = z
   .union([
     z.object({
       state: z.literal("began"),
-      ...nowField,
+      ...serverTimeField,
       attempt: z.int(),
-      previousAt: timestamp.nullable(),
+      previousAt: timestampSchema.nullable(),
       interrupted: z.literal(true).optional().describe("An earlier attempt was interrupted."),
     }),
     z.object({
       state: z.literal("succeeded"),
-      ...nowField,
+      ...serverTimeField,
       attempt: z.int(),
-      endedAt: timestamp,
+      endedAt: timestampSchema,
       result,
       resultTypes,
       remembered: z.boolean(),
     }),
-    z.object({ state: z.literal("running"), ...nowField, endsAt: timestamp }),
-    z.object({ state: z.literal("too-soon"), ...nowField, retryAfterMs: duration }),
-    z.object({ state: z.literal("exhausted"), ...nowField, attempts: z.int(), error: z.string().nullable() }),
+    z.object({ state: z.literal("running"), ...serverTimeField, endsAt: timestampSchema }),
+    z.object({ state: z.literal("too-soon"), ...serverTimeField, retryAfterMs: durationMsSchema }),
+    z.object({
+      state: z.literal("exhausted"),
+      ...serverTimeField,
+      attempts: z.int(),
+      error: z.string().nullable(),
+    }),
     z.object({
       state: z.literal("busy"),
-      ...nowField,
-      retryAfterMs: duration
+      ...serverTimeField,
+      retryAfterMs: durationMsSchema
         .optional()
         .describe(
           "Time until the lock is free for this task. Only set if it's known and the call won't wait.",
         ),
     }),
-    z.object({ state: z.enum(["stale", "mismatch"]), ...nowField }),
+    z.object({ state: z.enum(["stale", "mismatch"]), ...serverTimeField }),
   ])
   .openapi("TaskBegun");
 
@@ -117,7 +122,7 @@ export const finishBody = z
   .openapi("FinishTask");
 
 export const finishResponse = z
-  .object({ state: z.enum(["recorded", "stale"]), ...nowField })
+  .object({ state: z.enum(["recorded", "stale"]), ...serverTimeField })
   .openapi("TaskFinished");
 
 export const forgetBody = z
@@ -167,7 +172,7 @@ export const readTasksBody = z
   })
   .openapi("LookAtTasks");
 
-const onceDetails = z
+const onceDetailsSchema = z
   .object({
     fence: z.int().describe("The fencing token of the latest attempt."),
     resultTypes,
@@ -177,13 +182,13 @@ const onceDetails = z
       .describe(
         "Set if the result isn't kept and is only shared with the calls that waited for this attempt.",
       ),
-    keptUntil: timestamp.optional().describe("When the record expires. Set if details were requested."),
+    keptUntil: timestampSchema.optional().describe("When the record expires. Set if details were requested."),
   })
   .describe("Set for a `once` key if results or details were requested.");
 
 export const readTasksResponse = z
   .object({
-    ...nowField,
+    ...serverTimeField,
     records: z.array(
       z
         .object({
@@ -193,12 +198,12 @@ export const readTasksResponse = z
               "`unknown` means a newer version wrote the record in a format that this service cannot read.",
             ),
           attempt: z.int(),
-          startedAt: timestamp.nullable(),
-          endedAt: timestamp.nullable(),
+          startedAt: timestampSchema.nullable(),
+          endedAt: timestampSchema.nullable(),
           result,
           remembered: z.boolean(),
           error: z.string().nullable(),
-          once: onceDetails.optional(),
+          once: onceDetailsSchema.optional(),
         })
         .nullable(),
     ),

@@ -1,6 +1,6 @@
 import { z } from "@hono/zod-openapi";
-import { wakeChannel } from "./acquire-schemas.ts";
-import { attemptHash, fence, jwtSubject, lockName, metadata, timestamp } from "./common-schemas.ts";
+import { wakeUpChannelSchema } from "./acquire-schemas.ts";
+import { attemptHash, fence, jwtSubject, lockName, metadata, timestampSchema } from "./common-schemas.ts";
 
 const watchedNames = z
   .array(lockName)
@@ -15,19 +15,19 @@ export const watchOnceBody = z
 export const watchBody = z
   .strictObject({
     names: watchedNames,
-    channel: wakeChannel
+    channel: wakeUpChannelSchema
       .optional()
       .describe("Also stream this channel's wake-ups. Requires the `locks:acquire` scope."),
   })
   .openapi("Watch", { example: { names: ["document:1", "document:2"] } });
 
-const participantFields = {
+const holderOrWaiterFields = {
   hash: attemptHash,
   user: jwtSubject.optional(),
   isYou: z.boolean().describe("Whether this is the user identified by your JWT."),
   mode: z.string(),
   metadata: metadata.optional(),
-  since: timestamp.describe(
+  since: timestampSchema.describe(
     "When the caller acquired the lock or joined the queue, in database server time.",
   ),
 };
@@ -37,8 +37,10 @@ const tookOver = z.boolean().optional().describe("True if the holder acquired th
 export const lockState = z
   .object({
     name: lockName,
-    holders: z.array(z.object({ ...participantFields, fence, tookOver })).describe("The first 20 holders."),
-    waiters: z.array(z.object(participantFields)).describe("The first 20 waiters, in queue order."),
+    holders: z
+      .array(z.object({ ...holderOrWaiterFields, fence, tookOver }))
+      .describe("The first 20 holders."),
+    waiters: z.array(z.object(holderOrWaiterFields)).describe("The first 20 waiters, in queue order."),
     waiting: z.int().min(0).describe("The total number of waiters."),
   })
   .openapi("LockState");

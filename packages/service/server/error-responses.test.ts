@@ -125,7 +125,7 @@ test("an unexpected error becomes a 500 and a one-line log of its location, both
   const problem = toProblem(error);
   expect(problem).toMatchObject({ status: 500, code: "internal" });
   expect(problem.message).not.toContain(SECRET);
-  expect(formatUnexpectedError(error)).toMatch(/^TypeError at .*problems\.test\.ts:\d+.*$/);
+  expect(formatUnexpectedError(error)).toMatch(/^TypeError at .*error-responses\.test\.ts:\d+.*$/);
   for (const said of [formatUnexpectedError(error), formatUnexpectedError(SECRET), toProblem(SECRET).message])
     expect(said).not.toContain(SECRET);
 });

@@ -14,7 +14,8 @@ import {
  * Advice for when Cloudflare blocks a request to a Worker in the same zone. It doesn't suggest a service binding,
  * because using one would require a `fetch` option, which the service doesn't have.
  */
-const SAME_ZONE_FIX = "add global_fetch_strictly_public to the lock service's compatibility_flags";
+const CLOUDFLARE_SAME_ZONE_HINT =
+  "add global_fetch_strictly_public to the lock service's compatibility_flags";
 
 /** Cloudflare's error pages are smaller than this and arrive with their headers. */
 const MAX_BODY_LENGTH = 16_384;
@@ -27,7 +28,7 @@ export async function describeResponse({ status, body }: Response): Promise<stri
 
 /** Returns "" unless the text is from one of Cloudflare's error pages. */
 export function describeErrorPage(text: string): string {
-  return describeCloudflareError(text, SAME_ZONE_FIX);
+  return describeCloudflareError(text, CLOUDFLARE_SAME_ZONE_HINT);
 }
 
 /** Describes an error thrown by `fetch`, without anything that the request contained. */

@@ -80,7 +80,7 @@ export async function send(
   method: string,
   path: string,
   { token = OPERATOR_KEY, body, headers }: TestRequest = {},
-  context?: ExecutionContext,
+  executionContext?: ExecutionContext,
 ): Promise<TestResponse> {
   const request = {
     method,
@@ -91,7 +91,7 @@ export async function send(
     },
     ...(body !== undefined && { body: typeof body === "string" ? body : JSON.stringify(body) }),
   };
-  const response = await app.request(path, request, {}, context);
+  const response = await app.request(path, request, {}, executionContext);
   const text = await response.text();
   const isJson = text !== "" && response.headers.get("content-type")?.includes("json");
   return {
@@ -171,7 +171,7 @@ export function newLock(): { name: string; path: string } {
 export const newToken = (): string => crypto.randomUUID();
 
 export async function createReaderHeaders(
-  { call }: LockApp,
+  { call }: TestLockApp,
   ...prefixes: string[]
 ): Promise<{ authorization: string }> {
   const permissions = { label: "reader", scopes: ["locks:read"], prefixes };
@@ -179,7 +179,7 @@ export async function createReaderHeaders(
 }
 
 /** A service whose requests are expected to succeed. */
-export interface LockApp {
+export interface TestLockApp {
   readonly app: Hono;
   /** Resolves after all background work finishes. Throws on error responses. */
   call<T>(method: string, path: string, body?: object, headers?: Record<string, string>): Promise<T>;
@@ -190,7 +190,7 @@ export interface LockApp {
   record(events: readonly EventInput[], principal?: Partial<Principal>): Promise<void>;
 }
 
-export function lockApp(options: LockServiceOptions): LockApp {
+export function createTestLockApp(options: LockServiceOptions): TestLockApp {
   const app: Hono = lockService(options);
   const call = async <T>(method: string, path: string, body?: object, headers = {}): Promise<T> => {
     const { status, json, text } = await sendAndWait(app, method, path, { body, headers });
@@ -218,20 +218,20 @@ export function lockApp(options: LockServiceOptions): LockApp {
         arrivedAt: performance.now(),
       };
       const getVariable = (name: string) => variables[name];
-      const context = {
+      const fakeHonoContext = {
         var: variables,
         get: getVariable,
         set() {},
         executionCtx: createExecutionContext(backgroundTasks),
       };
-      recordEvents(context as unknown as ServiceContext, events);
+      recordEvents(fakeHonoContext as unknown as ServiceContext, events);
       await Promise.all(backgroundTasks);
     },
   };
 }
 
-export function fenceAt(ms: number): number {
-  return ms * 1000;
+export function fenceAt(timestampMs: number): number {
+  return timestampMs * 1000;
 }
 
 /** A service that records all its responses, events, and logs. */
@@ -249,16 +249,16 @@ const loggedLines: string[] = [];
 
 export function recordingClient(options: LockServiceOptions): RecordingClient {
   const capturedOutput: string[] = [];
-  const capture = (...logArguments: unknown[]) =>
+  const captureOutput = (...logArguments: unknown[]) =>
     void capturedOutput.push(logArguments.map(formatLogArgument).join(" "));
   for (const level of ["log", "info", "warn", "error", "debug"] as const)
     vi.spyOn(console, level).mockImplementation(
       (...logArguments) => void loggedLines.push(logArguments.map(formatLogArgument).join(" ")),
     );
-  const app: Hono = lockService({ ...options, onEvent: capture });
+  const app: Hono = lockService({ ...options, onEvent: captureOutput });
   const call = async (method: string, path: string, request?: TestRequest): Promise<TestResponse> => {
     const response = await sendAndWait(app, method, `https://locks.example${path}`, request);
-    capture(response.status, JSON.stringify([...response.headers]), response.text);
+    captureOutput(response.status, JSON.stringify([...response.headers]), response.text);
     return response;
   };
   return {

@@ -74,16 +74,16 @@ function fieldErrors(
       const truncatedKey = key.length > 64 ? `${key.slice(0, 64)}…` : key;
       return { field: [...path, truncatedKey].join("."), detail: "is not a known field." };
     });
-  const closestIssues = issue.code === "invalid_union" ? closestVariant(issue.errors) : undefined;
+  const closestIssues = issue.code === "invalid_union" ? closestUnionVariant(issue.errors) : undefined;
   if (closestIssues) return closestIssues.flatMap((innerIssue) => fieldErrors(innerIssue, rootField, path));
   // A non-numeric query parameter is coerced to NaN. Replace zod's "received NaN", since the caller never sent that.
-  const keepsZodMessage = issue.code !== "invalid_type" || !issue.message.endsWith("received NaN");
+  const shouldKeepZodMessage = issue.code !== "invalid_type" || !issue.message.endsWith("received NaN");
   const field = path.length > 0 ? path.join(".") : rootField;
-  return [{ field, detail: keepsZodMessage ? `${issue.message}.` : "must be a number." }];
+  return [{ field, detail: shouldKeepZodMessage ? `${issue.message}.` : "must be a number." }];
 }
 
 /** Picks the closest union variant among those that share a field with the value. */
-function closestVariant(variants: readonly z.core.$ZodIssue[][]): z.core.$ZodIssue[] | undefined {
+function closestUnionVariant(variants: readonly z.core.$ZodIssue[][]): z.core.$ZodIssue[] | undefined {
   return variants
     .filter((issues) => issues.some(({ path, code }) => path.length > 0 || code === "unrecognized_keys"))
     .sort((a, b) => a.length - b.length)[0];

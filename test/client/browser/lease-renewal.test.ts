@@ -1,7 +1,7 @@
 import type { Dialog, Page } from "puppeteer-core";
 import { describe, expect, it, vi } from "vitest";
 import { chromiumPath } from "../../../scripts/system-packages.ts";
-import { freeze, visibilityOf } from "../../support/puppeteer-browsers.ts";
+import { freezeTab, visibilityOf } from "../../support/puppeteer-browsers.ts";
 import type { RenewalPage } from "./pages/renewal.ts";
 import { setupRenewalFixture, WAIT_OPTIONS } from "./renewal-fixture.ts";
 
@@ -103,7 +103,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       );
       const names = await keepAll(page);
       await scene.open();
-      const resume = await freeze(page);
+      const resume = await freezeTab(page);
       for (const name of names) await scene.waitForLock(name, { held: false });
       await resume();
       await vi.waitFor(async () => expect(await page.title()).toBe("lost 2"), WAIT_OPTIONS);

@@ -1,6 +1,6 @@
 import type { Browser, BrowserContext, Page } from "puppeteer-core";
 import { afterAll, afterEach, beforeAll, beforeEach, expect, vi } from "vitest";
-import { startRealChromium } from "../../support/puppeteer-browsers.ts";
+import { startThrottledChromium } from "../../support/puppeteer-browsers.ts";
 import { ISSUER } from "../sign-jwt.ts";
 import { type RunningService, startService } from "../start-lock-service.ts";
 import type { RenewalPage } from "./pages/renewal.ts";
@@ -22,7 +22,7 @@ export function setupRenewalFixture() {
     service = stack.use(
       await startService({ allowedOrigins: [site.url], jwt: [{ ...ISSUER, maxTtlMs: 60_000 }] }),
     );
-    browser = stack.adopt(await startRealChromium(), (browser) => browser.close());
+    browser = stack.adopt(await startThrottledChromium(), (browser) => browser.close());
   });
   beforeEach(async () => {
     context = await browser.createBrowserContext();

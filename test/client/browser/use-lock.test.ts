@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from "vitest";
 import { chromiumPath } from "../../../scripts/system-packages.ts";
-import { freeze, visibilityOf } from "../../support/puppeteer-browsers.ts";
+import { freezeTab, visibilityOf } from "../../support/puppeteer-browsers.ts";
 import type { RenewalPage } from "./pages/renewal.ts";
 import { setupRenewalFixture, WAIT_OPTIONS } from "./renewal-fixture.ts";
 
@@ -89,7 +89,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
       WAIT_OPTIONS,
     );
     await scene.open();
-    const resume = await freeze(page);
+    const resume = await freezeTab(page);
     await first.release();
     await takeNext(name);
     await resume();

@@ -10,7 +10,7 @@ import {
 import { restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
 import { readAllPages } from "../../support/pagination.ts";
-import { serverMicros } from "../../support/redis-server-state.ts";
+import { serverTimeMicros } from "../../support/redis-server-state.ts";
 import { eventually, restOptions, WAIT_OPTIONS } from "../waiting/helpers.ts";
 
 let namespaces = 0;
@@ -53,7 +53,7 @@ onEveryEngine("survey", (fixture) => {
     await locks.latch("latch", { count: 2 }).countDown();
     await eventually(async () => (await locks.inspect("mutex")).waiting, 2);
     const seen = await all();
-    const now = (await serverMicros(fixture)) / 1000;
+    const now = (await serverTimeMicros(fixture)) / 1000;
     expect(namesOf(seen)).toEqual(["mutex", "page", "pool", "read", "released"]);
     for (const { serverNow, holder, ...lock } of seen) {
       expect(now - serverNow).toBeLessThan(5000);

@@ -2,12 +2,12 @@ import { expect, it } from "vitest";
 import { faultyFetch } from "../../../packages/dev/testing/index.ts";
 import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { workerTime } from "../../support/simulated-worker-clock.ts";
+import { simulateWorkerTime } from "../../support/simulated-worker-clock.ts";
 
 onEveryEngine("in a deployed Worker, whose clock stops during CPU work", (fixture) => {
   function worker() {
     const network = faultyFetch();
-    const { clock, fetch, compute } = workerTime(network.fetch);
+    const { clock, fetch, compute } = simulateWorkerTime(network.fetch);
     const store = restStore({ url: fixture.gateway.url, token: TOKEN, clock, fetch });
     return { locks: createLocks({ store, clock }), compute, network, fetch };
   }

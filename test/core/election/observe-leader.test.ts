@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from "vitest";
 import { manualClock } from "../../../packages/dev/testing/index.ts";
 import { createLocks, type Leader, type Reply } from "../../../packages/sdk/core/index.ts";
-import { countingClock } from "../../../packages/sdk/core/test-clock.ts";
+import { createTimerCountingClock } from "../../../packages/sdk/core/test-clock.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 
 const FOREVER = 3_600_000;
@@ -62,7 +62,7 @@ onEveryEngine("election: observe", (f) => {
   });
 
   it("rejects immediately on abort, even between polls, and removes its timers and listeners", async () => {
-    const clock = countingClock();
+    const clock = createTimerCountingClock();
     const { locks, network } = f.client({ clock });
     const stop = new AbortController();
     const reason = new Error("enough");
@@ -87,7 +87,7 @@ onEveryEngine("election: observe", (f) => {
   });
 
   it("return() ends the iteration and clears the timer between polls", async () => {
-    const clock = countingClock();
+    const clock = createTimerCountingClock();
     const seen = f
       .client({ clock })
       .locks.election(f.name())

@@ -1,15 +1,15 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { recordKey, serverMicros } from "../../support/redis-server-state.ts";
+import { lockRecordKey, serverTimeMicros } from "../../support/redis-server-state.ts";
 import { enqueue } from "../waiting/helpers.ts";
 
 onEveryEngine("P2 the fencing token of an acquireAll lease", (f) => {
   /** Returns two lock names. The second's last fencing token came from a clock running an hour fast. */
   async function namesWithDifferentClocks(): Promise<[string, string]> {
     const name = f.name();
-    const fence = (await serverMicros(f)) + 3_600_000_000;
+    const fence = (await serverTimeMicros(f)) + 3_600_000_000;
     const record = `mutex 1 0 ${fence} ${fence} 0 - - 0 - - - 0 0 0 0 0 -`;
-    await f.gateway.command("SET", recordKey(`${name}:b`), record, "PX", 60_000);
+    await f.gateway.command("SET", lockRecordKey(`${name}:b`), record, "PX", 60_000);
     return [`${name}:a`, `${name}:b`];
   }
 

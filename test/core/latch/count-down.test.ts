@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
 import { type Client, onEveryEngine } from "../../support/fixture.ts";
-import { recordKey } from "../../support/redis-server-state.ts";
+import { lockRecordKey } from "../../support/redis-server-state.ts";
 import { lastRequest, polling } from "../waiting/helpers.ts";
 
 const LONG = { waitMs: 15_000 };
@@ -132,8 +132,8 @@ onEveryEngine("latch: retries (P3) and key expiry (P9)", (f) => {
     expect(await keys()).toEqual([]);
     for (const left of [1, 0]) {
       expect(await latch.countDown()).toBe(left);
-      expect(await keys()).toEqual([recordKey(name)]);
-      const ttl = (await f.gateway.command("PTTL", recordKey(name))) as number;
+      expect(await keys()).toEqual([lockRecordKey(name)]);
+      const ttl = (await f.gateway.command("PTTL", lockRecordKey(name))) as number;
       expect(ttl).toBeGreaterThan(3000);
       expect(ttl).toBeLessThanOrEqual(5000);
     }
@@ -141,13 +141,13 @@ onEveryEngine("latch: retries (P3) and key expiry (P9)", (f) => {
 
   it("P9 the key's TTL uses the longest keepMs, and isn't extended after the latch opens", async () => {
     const name = f.name();
-    const ttl = async () => (await f.gateway.command("PTTL", recordKey(name))) as number;
+    const ttl = async () => (await f.gateway.command("PTTL", lockRecordKey(name))) as number;
     const [short, long] = [2000, 60_000].map((keepMs) => f.client().locks.latch(name, { count: 2, keepMs }));
     await short?.countDown();
     await long?.wait({ waitMs: 0 }).catch(() => {});
     await short?.countDown();
     expect(await ttl()).toBeGreaterThan(50_000);
-    await f.gateway.command("PEXPIRE", recordKey(name), "30000");
+    await f.gateway.command("PEXPIRE", lockRecordKey(name), "30000");
     await long?.countDown();
     await long?.wait();
     expect(await ttl()).toBeLessThanOrEqual(30_000);

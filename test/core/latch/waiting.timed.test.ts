@@ -1,10 +1,10 @@
 import { describe, expect, it, vi } from "vitest";
 import { manualClock } from "../../../packages/dev/testing/index.ts";
 import { createLocks, LockTimeoutError, type Store } from "../../../packages/sdk/core/index.ts";
-import { countingClock } from "../../../packages/sdk/core/test-clock.ts";
+import { createTimerCountingClock } from "../../../packages/sdk/core/test-clock.ts";
 import { gate } from "../../support/event-order.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { recordKey } from "../../support/redis-server-state.ts";
+import { lockRecordKey } from "../../support/redis-server-state.ts";
 import { STALL_MS } from "../../support/timing-tolerance.ts";
 import { clockWithoutPolling } from "../../support/usage-errors.ts";
 import { eventually, polling } from "../waiting/helpers.ts";
@@ -36,7 +36,7 @@ onEveryEngine("latch: waiting", (f) => {
   });
 
   it("rejects with the signal's reason if it aborts before or during the wait, and leaves no timers", async () => {
-    const clock = countingClock();
+    const clock = createTimerCountingClock();
     const { locks, network } = f.client({ clock });
     const latch = locks.latch(f.name(), { count: 1 });
     const reason = new Error("enough");
@@ -109,16 +109,16 @@ onEveryEngine("latch: waiting", (f) => {
     const name = f.name();
     const latch = polling(f).locks.latch(name, { count: 2, keepMs: 1000 });
     await latch.countDown();
-    await f.gateway.command("PEXPIRE", recordKey(name), "60");
+    await f.gateway.command("PEXPIRE", lockRecordKey(name), "60");
     const wait = latch.wait({ waitMs: 15_000 });
     await vi.waitFor(async () => {
-      expect(await f.gateway.command("PTTL", recordKey(name))).toBeGreaterThan(500);
+      expect(await f.gateway.command("PTTL", lockRecordKey(name))).toBeGreaterThan(500);
     });
     await latch.countDown();
     await wait;
-    await f.gateway.command("PEXPIRE", recordKey(name), "900");
+    await f.gateway.command("PEXPIRE", lockRecordKey(name), "900");
     await latch.wait();
-    expect(await f.gateway.command("PTTL", recordKey(name))).toBeLessThanOrEqual(900);
+    expect(await f.gateway.command("PTTL", lockRecordKey(name))).toBeLessThanOrEqual(900);
   });
 });
 

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { manualClock } from "../../../packages/dev/testing/index.ts";
-import { retryOptionsFor, type TryOutcome, withRetries } from "../../../packages/sdk/core/store/retry.ts";
+import { retryOptionsWithin, type TryOutcome, withRetries } from "../../../packages/sdk/core/store/retry.ts";
 import type { RunOptions } from "../../../packages/sdk/core/store/store.ts";
 
 // test/properties/retries.test.ts checks backoff and timeouts for arbitrary policies.
@@ -38,7 +38,7 @@ async function giveUpOn(failure: TryOutcome<string>, options: RunOptions, policy
 it.each(["network", "timeout", "status", "busy"] as const)(
   "withRetries retries %s failures with backoff until the caller's retry window ends",
   async (retry) => {
-    for (const options of [retryOptionsFor(20_000), { patienceMs: 20_000 }]) {
+    for (const options of [retryOptionsWithin(20_000), { patienceMs: 20_000 }]) {
       const { tries, endedAt } = await giveUpOn({ retry }, options);
       expect(endedAt).toBeGreaterThanOrEqual(19_000);
       expect(endedAt).toBeLessThanOrEqual(20_000);
@@ -59,13 +59,13 @@ it.each([1000, 2000, 3000])(
 it.each<[string, TryOutcome<string>, RunOptions]>([
   ["the caller sets no retry window", LOST, {}],
   ["patienceMs is 0", { retry: "busy" }, { patienceMs: 0 }],
-  ["the script itself failed", { retry: "status", otherwise: "its error" }, retryOptionsFor(20_000)],
+  ["the script itself failed", { retry: "status", otherwise: "its error" }, retryOptionsWithin(20_000)],
 ])("withRetries stops after the policy's number of retries if %s", async (_, failure, options) => {
   expect((await giveUpOn(failure, options)).tries).toBe(4);
 });
 
 it("withRetries makes only one attempt if retries is 0", async () => {
-  expect((await giveUpOn(LOST, retryOptionsFor(20_000), { ...POLICY, retries: 0 })).tries).toBe(1);
+  expect((await giveUpOn(LOST, retryOptionsWithin(20_000), { ...POLICY, retries: 0 })).tries).toBe(1);
 });
 
 it("withRetries retries a busy server for as long as the caller waits, even with minDelayMs: 0", async () => {

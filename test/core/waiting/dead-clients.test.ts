@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it, vi } from "vitest";
 import type { Lease } from "../../../packages/sdk/core/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
-import { serverMicros } from "../../support/redis-server-state.ts";
+import { serverTimeMicros } from "../../support/redis-server-state.ts";
 import { STALL_MS } from "../../support/timing-tolerance.ts";
 import { createHeldLock, enqueue, grantedAt, killableNetwork, onEveryWaitMode } from "./helpers.ts";
 
@@ -15,7 +15,7 @@ const times = <T>(count: number, item: T) => Array.from({ length: count }, () =>
 
 /** Releases the lease and returns how long the last waiter takes to acquire the lock, in server time. */
 async function delayOf(fixture: Fixture, holder: Lease, waiting: readonly Promise<Lease>[]) {
-  const releasedAt = (await serverMicros(fixture)) / 1000;
+  const releasedAt = (await serverTimeMicros(fixture)) / 1000;
   await holder.release();
   return Math.max(...(await Promise.all(waiting)).map(grantedAt)) - releasedAt;
 }

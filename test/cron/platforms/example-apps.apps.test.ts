@@ -16,7 +16,7 @@ import { bundleApp } from "../../support/bundle-app.ts";
 import { TOKEN } from "../../support/fixture.ts";
 import { serve } from "../../support/http-server.ts";
 import { deployedCompatibility } from "../../support/start-built-worker.ts";
-import { distantHour, distantTime } from "../../support/timing-tolerance.ts";
+import { distantPastHour, distantPastTime } from "../../support/timing-tolerance.ts";
 import { startWorkerd } from "../../support/workerd.ts";
 import { BODY, KEYS, type MessageOptions, signedRequest } from "./qstash/signed-request.ts";
 
@@ -98,7 +98,7 @@ describe("the example cron jobs", { timeout: 60_000 }, () => {
     const copies = await Promise.all([copy(), copy()]);
     for (const { stop } of copies) stack.defer(stop);
     // Duplicates stop waiting when the trigger is due again, so keep the next scheduled time far away.
-    const time = distantTime();
+    const time = distantPastTime();
     const schedule = `0 ${time.getUTCHours()} * * *`;
     const fire = async (which: number, time: Date, expectedStatus = 200) => {
       const query = new URLSearchParams({ cron: schedule, time: String(time.getTime()) });
@@ -121,7 +121,7 @@ describe("the example cron jobs", { timeout: 60_000 }, () => {
   it("the Next.js route requires CRON_SECRET and runs once for concurrent requests", async () => {
     const CRON_SECRET = "0123456789abcdef";
     const app = await startApp("next", "next", ["start", "-H", "127.0.0.1"], { ...env, CRON_SECRET });
-    const hour = distantHour();
+    const hour = distantPastHour();
     try {
       const get = (authorization?: string) =>
         fetch(`${app.url}/cron/report`, {

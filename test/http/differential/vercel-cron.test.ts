@@ -4,7 +4,7 @@ import { beforeAll, expect, it, vi } from "vitest";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { withVercelCron } from "../../../packages/sdk/cron/platforms/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
-import { distantHour } from "../../support/timing-tolerance.ts";
+import { distantPastHour } from "../../support/timing-tolerance.ts";
 import { expressApp } from "./express-app.ts";
 import { type Fetch, fetchApp } from "./fetch-app.ts";
 import {
@@ -22,7 +22,7 @@ import { ScenarioState } from "./scenario-state.ts";
 // Runs the handlers from idempotent.test.ts as cron routes, with a separate job per scenario.
 
 const options = { store: memoryStore(), env: { CRON_SECRET: SECRET } };
-const SCHEDULE = { "x-vercel-cron-schedule": `0 ${distantHour()} * * *` };
+const SCHEDULE = { "x-vercel-cron-schedule": `0 ${distantPastHour()} * * *` };
 
 const aroundNode =
   (handler: RequestHandler): RequestHandler =>

@@ -3,7 +3,7 @@ import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { RELEASES, releaseFolder, releaseSources } from "../../support/build-releases.ts";
+import { extractReleaseSources, RELEASES, releaseFolder } from "../../support/build-releases.ts";
 import { accepts, buildProgram, callsInHelp, PROGRAMS } from "./cli-helpers.ts";
 import { compareImports } from "./compare-exports.ts";
 import { isUnexplained } from "./known-changes.ts";
@@ -92,7 +92,7 @@ describe.each(RELEASES)("backward compatibility with $name", { timeout: 180_000 
   it("every documented service and CLI environment variable still appears in the code", () => {
     const pages = readAll(
       ["docs/service/*.md", "docs/cli.md", "docs/reference/{settings,service,cli}.md"],
-      releaseSources(commit),
+      extractReleaseSources(commit),
     );
     const code = readAll("*.js", installed(""));
     const settings = [...new Set(pages.match(/(?<=^\| `)HOLDFAST_[A-Z_]+/gm))];
@@ -101,7 +101,10 @@ describe.each(RELEASES)("backward compatibility with $name", { timeout: 180_000 
   });
 
   it("every npm script in the release's service guides still exists", () => {
-    const pages = readAll("docs/{,guides/}service/{README,deploy,operations}.md", releaseSources(commit));
+    const pages = readAll(
+      "docs/{,guides/}service/{README,deploy,operations}.md",
+      extractReleaseSources(commit),
+    );
     const scriptsIn = (file: string) => JSON.parse(readFileSync(installed(file), "utf8")).scripts;
     // Scripts from a clone and from the `holdfast init` template.
     const scripts = { ...scriptsIn("../package.json"), ...scriptsIn("template/package.json") };

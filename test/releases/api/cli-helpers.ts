@@ -3,7 +3,7 @@ import { globSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { rolldown } from "rolldown";
-import { importsOf, releaseSources } from "../../support/build-releases.ts";
+import { extractReleaseSources, releaseImportPaths } from "../../support/build-releases.ts";
 import { userEnvironment } from "../../support/install-package.ts";
 
 /** Maps each packaged CLI to a glob matching its source in any release. */
@@ -14,8 +14,8 @@ export const PROGRAMS = {
 
 /** Builds a release's CLI and returns its path. */
 export async function buildProgram(commit: string, program: keyof typeof PROGRAMS): Promise<string> {
-  const sources = releaseSources(commit);
-  const entries = await importsOf(commit);
+  const sources = extractReleaseSources(commit);
+  const entries = await releaseImportPaths(commit);
   const [input = ""] = globSync(join(sources, PROGRAMS[program]));
   const file = join(sources, "built", program);
   await using build = await rolldown({

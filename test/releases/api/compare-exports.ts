@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript-api";
-import { entriesOf, importsOf } from "../../support/build-releases.ts";
+import { releaseEntryPoints, releaseImportPaths } from "../../support/build-releases.ts";
 import { TypeComparison } from "./compare-types.ts";
 import { EXCEPTIONS } from "./known-changes.ts";
 
@@ -13,11 +13,11 @@ const INPUT_TYPE_PATTERN = /(Options|Config|Endpoint|Source)$/;
 
 /** Compares a release's exports with those in the upgraded project. */
 export async function compareImports(commit: string, project: string) {
-  const entries = await entriesOf(commit);
+  const entries = await releaseEntryPoints(commit);
   const paths = Object.keys(entries);
   const program = join(project, `imports-${commit}.mts`);
   writeFileSync(program, paths.map((path) => `import "${path}";\n`).join(""));
-  const { checker, exportsOf, installedFile } = compile(program, await importsOf(commit));
+  const { checker, exportsOf, installedFile } = compile(program, await releaseImportPaths(commit));
   const types = new TypeComparison(checker, EXCEPTIONS);
   const missing: string[] = [];
   const changed: string[] = [];

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { blocksOf } from "../../docs/markdown-code-blocks.ts";
 import { snippetFileName, useSnippetRunner } from "../../docs/snippet-runner.ts";
-import { RELEASES, releaseSources } from "../../support/build-releases.ts";
+import { extractReleaseSources, RELEASES } from "../../support/build-releases.ts";
 import { installedPath } from "../../support/install-package.ts";
 import { REWORDED_MESSAGES } from "./known-changes.ts";
 import { upgradedProject } from "./upgraded-project.ts";
@@ -29,7 +29,7 @@ const COMPILER_OPTIONS = {
  * package.
  */
 function pagesOf(commit: string) {
-  const cwd = releaseSources(commit);
+  const cwd = extractReleaseSources(commit);
   return globSync(["README.md", "docs/**/*.md", "packages/*/README.md"], {
     cwd,
     exclude: ["docs/maintainers/*"],

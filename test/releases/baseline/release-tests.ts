@@ -3,7 +3,11 @@ import { cpSync, existsSync, globSync, readFileSync, rmSync, symlinkSync, writeF
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
 import { ENTRIES } from "../../../scripts/package/entries.ts";
-import { entriesOf, RELEASED_LIBRARIES, releaseSources } from "../../support/build-releases.ts";
+import {
+  extractReleaseSources,
+  RELEASE_DEPENDENCIES_DIR,
+  releaseEntryPoints,
+} from "../../support/build-releases.ts";
 
 const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
 
@@ -55,7 +59,7 @@ type WhyLeftOut = (test: string) => string | undefined;
  * `undefined` if it can run.
  */
 export async function checkOutTests(commit: string, folder: string): Promise<WhyLeftOut> {
-  cpSync(releaseSources(commit), folder, { recursive: true });
+  cpSync(extractReleaseSources(commit), folder, { recursive: true });
   const entries = await findEntries(commit);
   const moves = new Map([...findRenames(commit), ...entries]);
   for (const file of globSync("packages/**/*.ts", { cwd: folder })) {
@@ -68,7 +72,7 @@ export async function checkOutTests(commit: string, folder: string): Promise<Why
   // The original would install the release's dependencies over the current ones.
   writeFileSync(join(folder, "scripts/setup.mjs"), "");
   rmSync(join(folder, "node_modules"));
-  symlinkSync(RELEASED_LIBRARIES, join(folder, "packages/node_modules"));
+  symlinkSync(RELEASE_DEPENDENCIES_DIR, join(folder, "packages/node_modules"));
   for (const owner of [".", "test", ...globSync("{apps,examples}/*/", { cwd: folder })]) {
     const libraries = join(owner, "node_modules");
     symlinkSync(join(ROOT, libraries), join(folder, libraries));
@@ -93,10 +97,10 @@ export async function checkOutTests(commit: string, folder: string): Promise<Why
 
 /** Maps each entry point's source file in the release to its current source file. */
 async function findEntries(commit: string): Promise<Map<string, string>> {
-  const entries = Object.entries(await entriesOf(commit)).map(([path, source]) => {
+  const entries = Object.entries(await releaseEntryPoints(commit)).map(([path, source]) => {
     const today = ENTRIES[path.replace("holdfast", ".")];
     if (today === undefined) throw new Error(`${commit} had the import path ${path}, which is gone.`);
-    return [relative(releaseSources(commit), source), join("packages", today)] as const;
+    return [relative(extractReleaseSources(commit), source), join("packages", today)] as const;
   });
   return new Map(entries);
 }

@@ -2,7 +2,7 @@ import { Hono } from "hono";
 import { expect, it, vi } from "vitest";
 import { idempotent } from "../../../packages/sdk/http/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { currentVersion, releases, storeOf } from "../../support/mixed-versions.ts";
+import { createStoreForVersion, currentVersion, releases } from "../../support/mixed-versions.ts";
 
 const FORM = '--edge\r\ncontent-disposition: form-data; name="amount"\r\n\r\n420\r\n--edge--\r\n';
 
@@ -19,9 +19,11 @@ onEveryEngine("idempotent() with responses stored by a released version's Hono m
       const request = () => new Request("http://app/payments?now", { method: "POST", headers, body });
       const pay = vi.fn(() => Response.json({ id: "ch_1" }, { status: 201 }));
       await new Hono()
-        .post("/payments", release.hono.idempotency({ store: storeOf(release, f) }), pay)
+        .post("/payments", release.hono.idempotency({ store: createStoreForVersion(release, f) }), pay)
         .request(request());
-      const again = await idempotent((_: Request) => pay(), { store: storeOf(currentVersion, f) })(request());
+      const again = await idempotent((_: Request) => pay(), {
+        store: createStoreForVersion(currentVersion, f),
+      })(request());
       expect([again.status, await again.json()]).toEqual([201, { id: "ch_1" }]);
       expect(pay).toHaveBeenCalledOnce();
     },
@@ -34,10 +36,14 @@ onEveryEngine("idempotent() with responses stored by a released version's Hono m
       const request = (body: string) => new Request("http://app/payments", { method: "POST", headers, body });
       const pay = vi.fn(() => new Response("paid", { status: 201 }));
       pay.mockReturnValueOnce(new Response("not your card", { status: 403 }));
-      const app = new Hono().post("/payments", release.hono.idempotency({ store: storeOf(release, f) }), pay);
+      const app = new Hono().post(
+        "/payments",
+        release.hono.idempotency({ store: createStoreForVersion(release, f) }),
+        pay,
+      );
       expect((await app.request(request("wrong card"))).status).toBe(403);
       expect((await app.request(request("right card"))).status).toBe(201);
-      const handle = idempotent((_: Request) => pay(), { store: storeOf(currentVersion, f) });
+      const handle = idempotent((_: Request) => pay(), { store: createStoreForVersion(currentVersion, f) });
       expect((await handle(request("wrong card"))).status).toBe(422);
       expect(pay).toHaveBeenCalledTimes(2);
     },
@@ -53,8 +59,12 @@ onEveryEngine("a released version's Hono middleware with responses stored by ide
       const request = (body: string) => new Request("http://app/payments", { method: "POST", headers, body });
       const pay = vi.fn(() => new Response("paid", { status: 201, headers: { etag: '"v1"' } }));
       pay.mockReturnValueOnce(new Response("no such card", { status: 400 }));
-      const handle = idempotent((_: Request) => pay(), { store: storeOf(currentVersion, f) });
-      const app = new Hono().post("/payments", release.hono.idempotency({ store: storeOf(release, f) }), pay);
+      const handle = idempotent((_: Request) => pay(), { store: createStoreForVersion(currentVersion, f) });
+      const app = new Hono().post(
+        "/payments",
+        release.hono.idempotency({ store: createStoreForVersion(release, f) }),
+        pay,
+      );
       await handle(request("wrong card"));
       expect(await (await app.request(request("wrong card"))).text()).toBe("no such card");
       await handle(request("right card"));

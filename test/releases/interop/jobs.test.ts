@@ -3,11 +3,11 @@ import { expect, it, vi } from "vitest";
 import { allJobs, cronClient, isBeginRequest } from "../../cron/client-helpers.ts";
 import { gate } from "../../support/event-order.ts";
 import {
+  createStoreForVersion,
   forEachRelease,
   forEachVersionPair,
   isDataRejection,
-  storeOf,
-  type Version,
+  type PackageVersion,
 } from "../../support/mixed-versions.ts";
 
 const OPTIONS = { throwOnFailure: false, attempts: 2, occurrence: "2026-01-01T02:00:00.000Z" };
@@ -15,7 +15,8 @@ const OPTIONS = { throwOnFailure: false, attempts: 2, occurrence: "2026-01-01T02
 forEachVersionPair(
   "a job recorded by another Holdfast version",
   (f, { first, second, allowingRejection }) => {
-    const cronOf = (version: Version) => version.cron.createCron({ store: storeOf(version, f) });
+    const cronOf = (version: PackageVersion) =>
+      version.cron.createCron({ store: createStoreForVersion(version, f) });
 
     it("doesn't run again if it already succeeded", async () => {
       const job = f.name();
@@ -133,7 +134,8 @@ forEachVersionPair(
   (f, { first, second, allowingRejection }) => {
     it("returns the stored result for the same fingerprint and rejects a different fingerprint", async () => {
       const key = f.name();
-      const onceOf = (version: Version) => version.cron.createOnce({ store: storeOf(version, f) });
+      const onceOf = (version: PackageVersion) =>
+        version.cron.createOnce({ store: createStoreForVersion(version, f) });
       const [before, after] = [onceOf(first), onceOf(second)];
       await before(key, () => ({ id: "ch_1" }), { fingerprint: "a" });
       const again = vi.fn();
@@ -161,7 +163,7 @@ forEachRelease("concurrent deliveries to a released version and the current one"
     const occurrences = ["a", "b", "c", "d"];
     await Promise.all(
       [...versions, ...versions].flatMap((version) => {
-        const store = storeOf(version, f);
+        const store = createStoreForVersion(version, f);
         const cron = version.cron.createCron({ store });
         const once = version.cron.createOnce({ store });
         const deliveries = occurrences.flatMap((occurrence): Promise<unknown>[] => [
@@ -184,9 +186,11 @@ forEachVersionPair(
   (f, { first, second, allowingRejection }) => {
     it("replays the stored response without running the handler again", async () => {
       const pay = vi.fn(() => ({ id: "ch_1" }));
-      const send = (version: Version, body: string) => {
+      const send = (version: PackageVersion, body: string) => {
         const app = new Hono();
-        app.use(version.hono.idempotency({ store: storeOf(version, f), scope: () => "tester" }));
+        app.use(
+          version.hono.idempotency({ store: createStoreForVersion(version, f), scope: () => "tester" }),
+        );
         app.post("/payments", (c) => c.json(pay(), 201));
         return app.request("/payments", { method: "POST", body, headers: { "idempotency-key": `"${key}"` } });
       };

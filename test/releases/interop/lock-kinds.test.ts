@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { eventually } from "../../core/waiting/helpers.ts";
-import { forEachVersionPair, locksOf } from "../../support/mixed-versions.ts";
+import { createLocksForVersion, forEachVersionPair } from "../../support/mixed-versions.ts";
 
 // On a busy machine, a client may claim its grant late.
 const WAIT = { waitMs: 50_000, claimMs: 5000 };
@@ -10,7 +10,10 @@ forEachVersionPair(
   (f, { first, second, allowingRejection, mayWait }) => {
     it("readers can share it, but a reader and a writer from different versions exclude each other", async () => {
       const name = f.name();
-      const [before, after] = [locksOf(first, f).readWrite(name), locksOf(second, f).readWrite(name)];
+      const [before, after] = [
+        createLocksForVersion(first, f).readWrite(name),
+        createLocksForVersion(second, f).readWrite(name),
+      ];
       const reader = await before.read.acquire({ ttlMs: 60_000 });
       await allowingRejection(async () => {
         expect(await after.write.tryAcquire()).toBeNull();
@@ -34,8 +37,8 @@ forEachVersionPair(
   (f, { first, second, allowingRejection, mayWait }) => {
     it("permits held by both versions count toward the same limit", async () => {
       const name = f.name();
-      const before = locksOf(first, f).semaphore(name, { permits: 3 });
-      const after = locksOf(second, f).semaphore(name, { permits: 3 });
+      const before = createLocksForVersion(first, f).semaphore(name, { permits: 3 });
+      const after = createLocksForVersion(second, f).semaphore(name, { permits: 3 });
       const two = await before.acquire({ weight: 2, ttlMs: 60_000 });
       await allowingRejection(async () => {
         expect(await after.tryAcquire({ weight: 2 })).toBeNull();
@@ -51,15 +54,17 @@ forEachVersionPair(
 
     it("a resize by one version applies to both", async () => {
       const name = f.name();
-      const before = locksOf(first, f).semaphore(name, { permits: 1 });
+      const before = createLocksForVersion(first, f).semaphore(name, { permits: 1 });
       const held = await before.acquire({ ttlMs: 60_000 });
       await allowingRejection(async () => {
-        const after = locksOf(second, f).semaphore(name, { permits: 1 });
+        const after = createLocksForVersion(second, f).semaphore(name, { permits: 1 });
         await after.resize(2);
         // A client with the old number of permits gets none.
         const stale = await before.tryAcquire().catch((error) => error.code);
         expect([null, "kind-mismatch"]).toContain(stale);
-        const other = await locksOf(first, f).semaphore(name, { permits: 2 }).tryAcquire({ ttlMs: 60_000 });
+        const other = await createLocksForVersion(first, f)
+          .semaphore(name, { permits: 2 })
+          .tryAcquire({ ttlMs: 60_000 });
         if (!mayWait) expect(other).not.toBeNull();
         expect(await after.tryAcquire()).toBeNull();
         await other?.release();
@@ -69,12 +74,12 @@ forEachVersionPair(
 
     it("a waiter gets a permit it can extend after the other version calls forceRelease", async () => {
       const name = f.name();
-      const before = locksOf(first, f).semaphore(name, { permits: 1 });
+      const before = createLocksForVersion(first, f).semaphore(name, { permits: 1 });
       const held = await before.acquire({ ttlMs: 60_000 });
       const waiting = before.acquire(WAIT);
-      await eventually(async () => (await locksOf(first, f).inspect(name)).waiting, 1);
+      await eventually(async () => (await createLocksForVersion(first, f).inspect(name)).waiting, 1);
       await allowingRejection(async () => {
-        const broke = await locksOf(second, f).forceRelease(name);
+        const broke = await createLocksForVersion(second, f).forceRelease(name);
         if (!mayWait) expect(broke).toBe(true);
       });
       await held.release();
@@ -91,7 +96,7 @@ forEachVersionPair(
   (f, { first, second, allowingRejection }) => {
     it("blocks each of its locks, and can be adopted, extended, and released as one lease", async () => {
       const [a, b, c] = [f.name(), f.name(), f.name()];
-      const [before, after] = [locksOf(first, f), locksOf(second, f)];
+      const [before, after] = [createLocksForVersion(first, f), createLocksForVersion(second, f)];
       const lease = await before.acquireAll([a, b], { ttlMs: 60_000 });
       await allowingRejection(async () => {
         expect(await after.tryAcquire(a)).toBeNull();
@@ -117,15 +122,17 @@ forEachVersionPair(
   (f, { first, second, allowingRejection }) => {
     it("both versions can count it down to zero, and a repeated attemptId counts only once", async () => {
       const name = f.name();
-      const before = locksOf(first, f).latch(name, { count: 3 });
-      const after = locksOf(second, f).latch(name, { count: 3 });
+      const before = createLocksForVersion(first, f).latch(name, { count: 3 });
+      const after = createLocksForVersion(second, f).latch(name, { count: 3 });
       const attemptId = "delivery:42";
       expect(await before.countDown(1, { attemptId })).toBe(2);
       const opened = before.wait({ waitMs: 15_000 });
       await allowingRejection(async () => {
         expect(await after.remaining()).toBe(2);
         expect(await after.countDown(1, { attemptId })).toBe(2);
-        await expect(locksOf(second, f).latch(name, { count: 4 }).countDown()).rejects.toMatchObject({
+        await expect(
+          createLocksForVersion(second, f).latch(name, { count: 4 }).countDown(),
+        ).rejects.toMatchObject({
           code: "kind-mismatch",
         });
         expect(await after.countDown(1)).toBe(1);
@@ -142,8 +149,10 @@ forEachVersionPair(
 
     it("tryAcquire rejects with kind-mismatch if the other version uses the name for a latch", async () => {
       const name = f.name();
-      await locksOf(first, f).latch(name, { count: 2 }).countDown();
-      await expect(locksOf(second, f).tryAcquire(name)).rejects.toMatchObject({ code: "kind-mismatch" });
+      await createLocksForVersion(first, f).latch(name, { count: 2 }).countDown();
+      await expect(createLocksForVersion(second, f).tryAcquire(name)).rejects.toMatchObject({
+        code: "kind-mismatch",
+      });
     });
   },
 );

@@ -7,7 +7,12 @@ import {
   LOCK_CAPACITY,
   runContention,
 } from "../../support/mixed-version-contention.ts";
-import { forEachRelease, forEachVersionPair, locksOf, storeOf } from "../../support/mixed-versions.ts";
+import {
+  createLocksForVersion,
+  createStoreForVersion,
+  forEachRelease,
+  forEachVersionPair,
+} from "../../support/mixed-versions.ts";
 
 forEachVersionPair(
   "a mutex shared between two Holdfast versions",
@@ -17,7 +22,7 @@ forEachVersionPair(
 
     it("one version can inspect, adopt, extend, and release the other's lease", async () => {
       const name = f.name();
-      const [before, after] = [locksOf(first, f), locksOf(second, f)];
+      const [before, after] = [createLocksForVersion(first, f), createLocksForVersion(second, f)];
       const lease = await before.acquire(name, { ttlMs: 60_000, metadata: { job: "a b" } });
       await allowingRejection(async () => {
         expect(await after.tryAcquire(name)).toBeNull();
@@ -37,7 +42,7 @@ forEachVersionPair(
 
     it("waiters from both versions get the lock in queue order, with increasing fencing tokens", async () => {
       const name = f.name();
-      const [before, after] = [locksOf(first, f), locksOf(second, f)];
+      const [before, after] = [createLocksForVersion(first, f), createLocksForVersion(second, f)];
       const lease = await before.acquire(name, { ttlMs: 60_000 });
       const order: [string, number][] = [];
       const wait = async (locks: Locks, who: string) => {
@@ -68,7 +73,7 @@ forEachVersionPair(
 
     it("reusing the other version's attemptId returns the same lease, or rejects once it's released", async () => {
       const name = f.name();
-      const [before, after] = [locksOf(first, f), locksOf(second, f)];
+      const [before, after] = [createLocksForVersion(first, f), createLocksForVersion(second, f)];
       const attemptId = "delivery:42";
       const lease = await before.acquire(name, { attemptId });
       await allowingRejection(async () => {
@@ -85,7 +90,7 @@ forEachVersionPair(
     if (second.name !== "prerelease 1")
       it("acquire rejects an attemptId that the other version canceled", async () => {
         const name = f.name();
-        const [before, after] = [locksOf(first, f), locksOf(second, f)];
+        const [before, after] = [createLocksForVersion(first, f), createLocksForVersion(second, f)];
         const attemptId = "delivery:43";
         const lease = await before.acquire(name);
         const leaving = new AbortController();
@@ -100,7 +105,7 @@ forEachVersionPair(
 
     it("the lock delay and last fencing token are preserved after the other version's lease expires", async () => {
       const name = f.name();
-      const [before, after] = [locksOf(first, f), locksOf(second, f)];
+      const [before, after] = [createLocksForVersion(first, f), createLocksForVersion(second, f)];
       const { fence } = await before.acquire(name, { ttlMs: 1500, lockDelayMs: 60_000 });
       await allowingRejection(async () => {
         await eventually(async () => (await after.inspect(name)).held, false);
@@ -146,7 +151,7 @@ forEachRelease("a released version and the current version competing for a lock"
         versions,
         name: f.name(),
         strategies: ways,
-        locksOf: (version) => locksOf(version, f),
+        locksOf: (version) => createLocksForVersion(version, f),
       });
       expect(current).toBeGreaterThan(3);
     },
@@ -159,8 +164,8 @@ forEachVersionPair(
   (f, { first, second, allowingRejection }) => {
     it("each version rejects a fencing token lower than one the other has used", async () => {
       const key = f.name();
-      const before = first.core.createGuard({ store: storeOf(first, f) });
-      const after = second.core.createGuard({ store: storeOf(second, f) });
+      const before = first.core.createGuard({ store: createStoreForVersion(first, f) });
+      const after = second.core.createGuard({ store: createStoreForVersion(second, f) });
       expect(await before.set(key, "a", { fence: 10 })).toEqual({ outcome: "written", fence: 10 });
       await allowingRejection(async () => {
         expect(await after.set(key, "late", { fence: 9 })).toEqual({ outcome: "stale", fence: 10 });

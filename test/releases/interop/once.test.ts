@@ -2,9 +2,9 @@ import { randomBytes } from "node:crypto";
 import { expect, it, vi } from "vitest";
 import { delayed } from "../../once/client-helpers.ts";
 import { gate } from "../../support/event-order.ts";
-import { forEachRelease, storeOf, type Version } from "../../support/mixed-versions.ts";
+import { createStoreForVersion, forEachRelease, type PackageVersion } from "../../support/mixed-versions.ts";
 
-const WITHOUT_LONG_RESULTS: readonly Version["name"][] = [
+const WITHOUT_LONG_RESULTS: readonly PackageVersion["name"][] = [
   "prerelease 1",
   "prerelease 2",
   "prerelease 3",
@@ -21,8 +21,8 @@ forEachRelease("`once` keys shared between a released version and the current ve
   function connect() {
     const [release, current] = versions;
     return {
-      released: release.cron.createOnce({ store: storeOf(release, f) }),
-      current: current.cron.createOnce({ store: storeOf(current, f) }),
+      released: release.cron.createOnce({ store: createStoreForVersion(release, f) }),
+      current: current.cron.createOnce({ store: createStoreForVersion(current, f) }),
     };
   }
 

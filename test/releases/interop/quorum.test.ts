@@ -3,17 +3,17 @@ import type { Locks, QuorumOptions, QuorumStore, Store } from "../../../packages
 import { describeQuorum, type QuorumFixture } from "../../core/quorum/support/quorum-fixture.ts";
 import { TOKEN } from "../../support/fixture.ts";
 import { LOCK_CAPACITY, runContention } from "../../support/mixed-version-contention.ts";
-import { currentVersion, releases, type Version, versionPairs } from "../../support/mixed-versions.ts";
+import { currentVersion, type PackageVersion, releases, versionPairs } from "../../support/mixed-versions.ts";
 
 const maxTtlMs = 5000;
 const patient = { timeout: 45_000, interval: 50 };
 
-function storesOf({ core }: Version, { nodes }: QuorumFixture): Store[] {
+function storesOf({ core }: PackageVersion, { nodes }: QuorumFixture): Store[] {
   return nodes.map(({ gateway }) => core.restStore({ url: gateway.url, token: TOKEN }));
 }
 
 function clientOf(
-  version: Version,
+  version: PackageVersion,
   f: QuorumFixture,
   namespace: string,
   options: QuorumOptions = {},

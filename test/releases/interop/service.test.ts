@@ -5,7 +5,7 @@ import { inspectKey } from "../../../packages/sdk/once/admin-key-actions.ts";
 import type { LockServiceOptions } from "../../../packages/service/server/index.ts";
 import { eventually } from "../../core/waiting/helpers.ts";
 import { onRealEngine, TOKEN } from "../../support/fixture.ts";
-import { currentVersion, releases, type Version, versionPairs } from "../../support/mixed-versions.ts";
+import { currentVersion, type PackageVersion, releases, versionPairs } from "../../support/mixed-versions.ts";
 
 const OPERATOR = "operator-key-for-tests";
 const PATIENCE = { timeout: 10_000, interval: 20 };
@@ -29,7 +29,7 @@ function callerOf(app: Hono): Caller {
 }
 
 onRealEngine("the lock service with data written by another Holdfast version", (f) => {
-  const serviceOf = ({ hono }: Version, options: Partial<LockServiceOptions> = {}) =>
+  const serviceOf = ({ hono }: PackageVersion, options: Partial<LockServiceOptions> = {}) =>
     callerOf(
       hono.lockService({
         redis: { url: f.gateway.url, token: TOKEN },
@@ -117,7 +117,7 @@ onRealEngine("a client and a lock service with different versions", (f) => {
     for (const client of made.splice(0)) await client[Symbol.asyncDispose]();
   });
 
-  const clientOf = ({ client }: Version, { hono }: Version): Client => {
+  const clientOf = ({ client }: PackageVersion, { hono }: PackageVersion): Client => {
     const redis = { url: f.gateway.url, token: TOKEN };
     const app = hono.lockService({ redis, operatorKey: OPERATOR });
     const one = client.createClient({

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { currentVersion, locksOf, releases } from "../../support/mixed-versions.ts";
+import { createLocksForVersion, currentVersion, releases } from "../../support/mixed-versions.ts";
 
 const increment = (value: string | null) => String(Number(value) + 1);
 
@@ -12,7 +12,7 @@ onEveryEngine("locks.update shared between a released version and the current ve
   describe.each(sinceNotes)("$name", (release) => {
     it("no concurrent update from either version is lost after the released version hits a conflict", async () => {
       const key = f.name();
-      const [before, after] = [locksOf(release, f), locksOf(currentVersion, f)];
+      const [before, after] = [createLocksForVersion(release, f), createLocksForVersion(currentVersion, f)];
       const overtaken = () => f.gateway.command("SET", key, "0").then(() => "lost");
       await expect(before.update(key, overtaken)).rejects.toMatchObject({ code: "conflict" });
       if (release.name === FIRST_WITH_WRITE_NOTES)

@@ -1,6 +1,6 @@
 import { once } from "node:events";
 import { type AddressInfo, createServer } from "node:net";
-import { wakeUpsCheck } from "../../../packages/cli/doctor/checks/waiter-notifications.ts";
+import { notificationsCheck } from "../../../packages/cli/doctor/checks/waiter-notifications.ts";
 import type { Check } from "../../../packages/cli/doctor/checks-and-findings.ts";
 import type { DoctorDatabase } from "../../../packages/cli/doctor/database-client.ts";
 import { runChecks } from "../../../packages/cli/doctor/run-checks.ts";
@@ -42,7 +42,7 @@ setInterval(() => globalThis.gc?.(), 500);
 const [oneCheck, allChecks, message, connection] = await Promise.all([
   lastFinding({ id: "hangs", run: hang }),
   lastFinding(...Array.from({ length: 5 }, slowCheck)),
-  lastFinding(wakeUpsCheck),
+  lastFinding(notificationsCheck),
   connectToSilentServer(),
 ]);
 process.stdout.write(JSON.stringify({ oneCheck, allChecks, message, connection }), () => process.exit());

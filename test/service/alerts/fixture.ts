@@ -11,7 +11,7 @@ import {
 } from "../../../packages/service/server/index.ts";
 import type { AlertsOptions } from "../../../packages/service/server/options/alerts.ts";
 import {
-  lockApp,
+  createTestLockApp,
   OPERATOR_KEY,
   sendAndWait,
   type TestRequest,
@@ -89,7 +89,7 @@ export async function startAlertsFixture(
     call,
     startInstance,
     /** Unlike a process, a Worker isolate doesn't read everything at startup. */
-    checkInNewIsolate: () => checkAlerts(lockApp(createOptions()).context, settings, false),
+    checkInNewIsolate: () => checkAlerts(createTestLockApp(createOptions()).context, settings, false),
     cron,
     /** A lock client that bypasses the service. */
     locks: (tenant?: string) => createLocks({ store, namespace: namespaceOf(tenant) }),

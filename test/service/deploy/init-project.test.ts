@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, expect, it } from "vitest";
-import { planWorkerProject } from "../../../packages/cli/scaffold-worker-project.ts";
+import { buildWorkerFiles } from "../../../packages/cli/scaffold-worker-project.ts";
 import { installPackage } from "../../support/install-package.ts";
 import { ROOT } from "../../tooling/start-run.ts";
 
@@ -25,7 +25,7 @@ afterAll(() => rmSync(project, { recursive: true, force: true }));
 
 it("holdfast init generates the same files and dependency versions that this repository tests", () => {
   // Run from source, the command reads apps/worker directly, so it should find no missing or conflicting files.
-  expect([...planWorkerProject(project).keys()]).toEqual([]);
+  expect([...buildWorkerFiles(project).keys()]).toEqual([]);
   const { holdfast: _, ...libraries } = manifestOf(project).dependencies;
   const tested = (name: string) => manifestOf(join(ROOT, "packages/service/node_modules", name)).version;
   expect(libraries).toEqual({ hono: tested("hono"), zod: tested("zod") });

@@ -11,8 +11,8 @@ import {
   encodeTaggedJson,
 } from "../../../packages/sdk/stores/durable-object/tagged-json.ts";
 import {
-  OBJECT_URL,
   PROTOCOL_VERSION,
+  STUB_REQUEST_URL,
   VERSION_HEADER,
 } from "../../../packages/sdk/stores/durable-object/wire-protocol.ts";
 import { COMMANDS } from "../../../packages/sdk/stores/memory/command-registry.ts";
@@ -56,7 +56,7 @@ async function post(object: string, call: unknown, version = 1, now = START_MS):
   const { text } = await callObject<SerializedResponse>(runtime, {
     object,
     method: "fetch",
-    args: [OBJECT_URL, init],
+    args: [STUB_REQUEST_URL, init],
     now,
   });
   return JSON.parse(text);

@@ -5,19 +5,19 @@ import { onAttemptFailure } from "../retry-isolation.ts";
 
 // `test/tooling/test-retries.test.ts` runs these tests individually with one retry.
 
-const testsEnded = gate();
+const testsEndedGate = gate();
 afterAll(async () => {
-  testsEnded.open();
+  testsEndedGate.open();
   await sleep(0);
 });
-const rejectLater = () => void testsEnded.opened.then(() => Promise.reject(new Error("late rejection")));
+const rejectLater = () => void testsEndedGate.opened.then(() => Promise.reject(new Error("late rejection")));
 
-let cleanups = 0;
+let cleanupCount = 0;
 it("fails once and leaves work behind", ({ task }) => {
-  if (task.result?.retryCount) return expect(cleanups).toBe(1);
-  onAttemptFailure(() => cleanups++);
+  if (task.result?.retryCount) return expect(cleanupCount).toBe(1);
+  onAttemptFailure(() => cleanupCount++);
   rejectLater();
-  void testsEnded.opened.then(() =>
+  void testsEndedGate.opened.then(() =>
     process.nextTick(() => {
       throw new Error("late exception");
     }),

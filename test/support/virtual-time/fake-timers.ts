@@ -4,7 +4,7 @@ import { EPOCH_MS } from "../../../packages/dev/testing/simulation/simulated-red
 import { systemClock } from "../../../packages/sdk/core/clock.ts";
 
 /** An arbitrary date that no test expects to be in the past. */
-const START_MS = Date.UTC(2030, 0, 1);
+const VIRTUAL_START_TIME_MS = Date.UTC(2030, 0, 1);
 
 /** Adapts the global clock and timers for the simulation server. */
 export const platformTime: Pick<VirtualTime, "nowMs" | "at" | "entered"> = {
@@ -19,7 +19,7 @@ export const platformTime: Pick<VirtualTime, "nowMs" | "at" | "entered"> = {
   entered() {},
 };
 
-let virtualTimeUsers = 0;
+let virtualTimeRefCount = 0;
 let restoreRealTime = () => {};
 
 /**
@@ -30,9 +30,9 @@ let restoreRealTime = () => {};
  * @returns a function that restores real time once every caller has called it.
  */
 export function startVirtualTime(): () => void {
-  if (virtualTimeUsers++ === 0) restoreRealTime = installFakes();
+  if (virtualTimeRefCount++ === 0) restoreRealTime = installFakes();
   return () => {
-    if (--virtualTimeUsers === 0) restoreRealTime();
+    if (--virtualTimeRefCount === 0) restoreRealTime();
   };
 }
 
@@ -43,7 +43,7 @@ function installFakes(): () => void {
   // date discards the previous start's cache, which could otherwise give two attempts the same ID.
   systemClock.randomBytes(1);
   vi.useFakeTimers({
-    now: START_MS,
+    now: VIRTUAL_START_TIME_MS,
     toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval", "Date", "performance"],
     fakeNodeBuiltins: true,
   });

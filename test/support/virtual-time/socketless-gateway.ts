@@ -16,7 +16,7 @@ export type LockGateway = Pick<Gateway, "url" | "faults" | "engine" | "command" 
 /** Client-to-server latency. Responses have no latency. */
 const REQUEST_LATENCY_MS = 1;
 /** A stream opens its own connection to the engine, which takes longer than a command. */
-const STREAM_OPEN_MS = 5;
+const STREAM_OPEN_LATENCY_MS = 5;
 /** How long the server takes to notice a client disconnect. */
 const DISCONNECT_DELAY_MS = 1;
 
@@ -93,10 +93,10 @@ async function handleRequest(
       const result = await server.execute(request, faults.inScripts(path));
       return new Response(result?.body ?? "", { status: result?.status ?? 503, headers: JSON_HEADERS });
     }
-    await baseTransport.pause(STREAM_OPEN_MS);
+    await baseTransport.pause(STREAM_OPEN_LATENCY_MS);
     const { response, cut } = subscribe(server, faults, channel, faultRequest, request.signal);
-    const cutFault = matchedFaults.find(({ action }) => action === "cut-stream");
-    if (cutFault) setTimeout(cut, cutFault.delayMs ?? 0);
+    const cutStreamFault = matchedFaults.find(({ action }) => action === "cut-stream");
+    if (cutStreamFault) setTimeout(cut, cutStreamFault.delayMs ?? 0);
     return response;
   };
   const response = await runWithFaults(matchedFaults, transport, execute, (response) => response);

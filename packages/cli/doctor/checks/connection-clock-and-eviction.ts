@@ -1,10 +1,10 @@
 import { proxyHint } from "../../http-proxy.ts";
 import {
   type Check,
-  classifyRejection,
   type Finding,
   problemFinding,
-  rejectionFinding,
+  serverErrorFinding,
+  statusFromServerError,
   successFinding,
 } from "../checks-and-findings.ts";
 import { type CommandReply, NoResponseError, readInfo } from "../database-client.ts";
@@ -14,13 +14,13 @@ const ROUND_TRIP_SAMPLES = 4;
  * A round trip longer than this suggests that the database is in another region. Within a region, a round trip takes a
  * few milliseconds, or longer on a busy machine.
  */
-const SAME_REGION_MAX_MS = 50;
+const SAME_REGION_MAX_LATENCY_MS = 50;
 
 export const connectionCheck: Check = {
   id: "connection",
   async run(context) {
     const { database } = context;
-    const roundTripTimes: number[] = [];
+    const roundTripsMs: number[] = [];
     for (let i = 0; i < ROUND_TRIP_SAMPLES; i++) {
       const sentAt = performance.now();
       const reply = await catchNoResponse(database.ask(["TIME"]));
@@ -31,10 +31,10 @@ export const connectionCheck: Check = {
           found: reply.message,
           cure: `Check the URL, and whether this machine can reach it.${proxyHint()}`,
         };
-      roundTripTimes.push(performance.now() - sentAt);
+      roundTripsMs.push(performance.now() - sentAt);
       // A permission error still proves the server responds. Another check reports it.
       if ("error" in reply && !reply.error.startsWith("NOPERM"))
-        return rejectionFinding(context.namespace, "error", reply.error, {
+        return serverErrorFinding(context.namespace, "error", reply.error, {
           "not-allowed": "Check the token or password: copy it again from your database's console.",
           "not-supported": "Check the URL: it must have nothing after the host.",
           unknown: "Check the URL: it must point to a Redis REST endpoint, not a web page or console.",
@@ -45,12 +45,12 @@ export const connectionCheck: Check = {
       ? `Valkey ${info.get("valkey_version")}`
       : info?.get("redis_version") && `Redis ${info.get("redis_version")}`;
     // The first sample includes connection setup.
-    const roundTripMs = Math.min(...roundTripTimes.slice(1));
+    const roundTripMs = Math.min(...roundTripsMs.slice(1));
     const finding = successFinding(`${server ?? "a Redis server"}, ${roundTripMs.toFixed(1)} ms round trip`, {
       roundTripMs: Number(roundTripMs.toFixed(2)),
       ...(server && { server }),
     });
-    if (roundTripMs <= SAME_REGION_MAX_MS) return finding;
+    if (roundTripMs <= SAME_REGION_MAX_LATENCY_MS) return finding;
     const cure = `Each lock needs two requests, which take ${Math.round(2 * roundTripMs)} ms from this machine. Choose a database in the region where your code runs.`;
     return { ...finding, cure };
   },
@@ -79,7 +79,7 @@ export const clockCheck: Check = {
       const reply = await database.ask(["TIME"]);
       const receivedAt = Date.now();
       if ("error" in reply)
-        return rejectionFinding(context.namespace, "error", reply.error, {
+        return serverErrorFinding(context.namespace, "error", reply.error, {
           "not-allowed": "Add +time to the Redis user's ACL.",
           "not-supported": "Use a server that supports the TIME command. Leases require it.",
         });
@@ -139,5 +139,5 @@ function unreadablePolicyFinding({ error }: { readonly error: string }, host: st
     host === "Upstash"
       ? "Check the Upstash console: under Configuration, Eviction must be off."
       : "Ask the server's administrator to confirm that maxmemory-policy is noeviction.";
-  return { status: classifyRejection(error), severity: "warning", found: error, cure: advice };
+  return { status: statusFromServerError(error), severity: "warning", found: error, cure: advice };
 }

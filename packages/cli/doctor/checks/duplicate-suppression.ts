@@ -14,7 +14,7 @@ import {
 const SHORT_TTL_OPTIONS = { keepForMs: 60_000, lockAtMostForMs: 10_000 };
 
 /** Delivers the work once. Each call uses a new client, to simulate a delivery on another server. */
-type DeliverWork = (context: CheckContext, store: Store, fn: () => void) => Promise<unknown>;
+type InvokeDeduplicated = (context: CheckContext, store: Store, fn: () => void) => Promise<unknown>;
 
 export const onceDuplicateCheck = createDuplicateCheck(
   "once",
@@ -27,12 +27,12 @@ export const jobDuplicateCheck = createDuplicateCheck(
   "jobs",
   "a job",
   ({ namespace, name, keep, signal }, store, fn) => {
-    const job = { ...SHORT_TTL_OPTIONS, job: name("job"), occurrence: "only", signal };
-    return createCron({ store, namespace, waitUntil: keep }).run(job, fn);
+    const jobOptions = { ...SHORT_TTL_OPTIONS, job: name("job"), occurrence: "only", signal };
+    return createCron({ store, namespace, waitUntil: keep }).run(jobOptions, fn);
   },
 );
 
-export const duplicateIsFirstCheck = createDuplicateCheck(
+export const isFirstDuplicateCheck = createDuplicateCheck(
   "is-first",
   "isFirst",
   async (context, store, fn) => {
@@ -42,7 +42,11 @@ export const duplicateIsFirstCheck = createDuplicateCheck(
 );
 
 /** Checks that two deliveries run the work only once. This can fail even where locks work. */
-function createDuplicateCheck(id: string, featureName: string, deliver: DeliverWork): Check {
+function createDuplicateCheck(
+  id: string,
+  featureName: string,
+  invokeDeduplicated: InvokeDeduplicated,
+): Check {
   return {
     id,
     optional: true,
@@ -52,8 +56,8 @@ function createDuplicateCheck(id: string, featureName: string, deliver: DeliverW
       let runCount = 0;
       const fn = () => void runCount++;
       try {
-        await deliver(context, store, fn);
-        await deliver(context, store, fn);
+        await invokeDeduplicated(context, store, fn);
+        await invokeDeduplicated(context, store, fn);
       } catch (error) {
         if (!(error instanceof HoldfastError)) throw error;
         return describeFailure(context, featureName, error);

@@ -3,7 +3,7 @@ import {
   type CheckContext,
   type Finding,
   problemFinding,
-  rejectionFinding,
+  serverErrorFinding,
   successFinding,
 } from "../checks-and-findings.ts";
 import { evalScript } from "../database-client.ts";
@@ -16,7 +16,7 @@ interface DumpPayload {
   readonly read: readonly [command: string, placeholder: string, reply: string];
 }
 
-const QUEUE_ENTRY = "- - 0 0 - 0 0 1 - - -";
+const PLACEHOLDER_QUEUE_ENTRY = "- - 0 0 - 0 0 1 - - -";
 
 /** The payloads that the lock, job, and `once` scripts restore. */
 export const DUMP_PAYLOADS: readonly DumpPayload[] = [
@@ -27,8 +27,8 @@ export const DUMP_PAYLOADS: readonly DumpPayload[] = [
   },
   {
     what: "a sorted set of locks",
-    dump: String.raw`\003\001\021${QUEUE_ENTRY}\001\048\006\000\160\154\185\101\068\161\184\213`,
-    read: ["ZSCORE", QUEUE_ENTRY, "0"],
+    dump: String.raw`\003\001\021${PLACEHOLDER_QUEUE_ENTRY}\001\048\006\000\160\154\185\101\068\161\184\213`,
+    read: ["ZSCORE", PLACEHOLDER_QUEUE_ENTRY, "0"],
   },
   {
     what: "a sorted set of runs",
@@ -61,7 +61,9 @@ export const keyTtlsCheck: Check = {
   id: "lifetimes",
   optional: true,
   async run(context) {
-    const findings = await Promise.all(DUMP_PAYLOADS.map((payload, i) => checkPayload(context, payload, i)));
+    const findings = await Promise.all(
+      DUMP_PAYLOADS.map((payload, i) => checkRestorePayload(context, payload, i)),
+    );
     return (
       findings.find((finding) => finding?.severity === "error") ??
       findings.find(Boolean) ??
@@ -70,24 +72,24 @@ export const keyTtlsCheck: Check = {
   },
 };
 
-async function checkPayload(
+async function checkRestorePayload(
   context: CheckContext,
   { what, dump, read }: DumpPayload,
   index: number,
 ): Promise<Finding | undefined> {
   const reply = await evalScript(context, buildRestoreScript(dump), [context.key(`restored-${index}`)], read);
-  const outcome = "error" in reply ? reply.error : context.database.redact(String(reply.result));
-  if (outcome === "1") return undefined;
-  if (outcome === "0")
+  const replyText = "error" in reply ? reply.error : context.database.redact(String(reply.result));
+  if (replyText === "1") return undefined;
+  if (replyText === "0")
     return problemFinding(
       "error",
       `RESTORE accepts the dump of ${what}, but restores it incorrectly`,
       "Use Redis 6.2+ or Valkey, or deny RESTORE in the ACL. Locks work without RESTORE, but not with a faulty one.",
     );
-  return rejectionFinding(
+  return serverErrorFinding(
     context.namespace,
     "warning",
-    outcome,
+    replyText,
     { "not-allowed": "Add +restore to the Redis user's ACL." },
     "Locks work without RESTORE, but an interrupted script may leave a key that never expires.",
   );

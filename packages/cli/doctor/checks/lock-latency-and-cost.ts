@@ -12,15 +12,15 @@ export const handoverCheck: Check = {
   id: "hand-over",
   isolated: true,
   async run(context) {
-    const contenders = await createContenders(context, "turn", withRequestCount);
+    const competingClients = await createCompetingClients(context, "turn", withRequestCount);
     const startedAt = performance.now();
     // Warm up: load the scripts and open the waiter's stream.
-    await contenders.free();
-    await contenders.handOver();
+    await competingClients.free();
+    await competingClients.handOver();
 
-    const uncontendedMeasurement = await contenders.free();
-    const handoverMeasurements: Measurement[] = [];
-    do handoverMeasurements.push(await contenders.handOver());
+    const uncontendedMeasurement = await competingClients.free();
+    const handoverMeasurements: LockMeasurement[] = [];
+    do handoverMeasurements.push(await competingClients.handOver());
     while (
       handoverMeasurements.length < MAX_HANDOVER_ROUNDS &&
       performance.now() - startedAt < TIME_BUDGET_MS
@@ -52,11 +52,11 @@ export const costCheck: Check = {
   isolated: true,
   optional: true,
   async run(context) {
-    const contenders = await createContenders(context, "cost", withBilledCount);
+    const competingClients = await createCompetingClients(context, "cost", withBilledCount);
     // Warm up, because the first wait needs extra commands.
-    await contenders.handOver();
-    const { count: freeCommands } = await contenders.free();
-    const handOverCommands = (await contenders.handOver()).count - freeCommands;
+    await competingClients.handOver();
+    const { count: freeCommands } = await competingClients.free();
+    const handOverCommands = (await competingClients.handOver()).count - freeCommands;
     return successFinding(
       `1,000 uncontended locks: ${formatPrice(freeCommands)}; 1,000 handoffs to a waiter: ${formatPrice(handOverCommands)} (Upstash pay-as-you-go pricing)`,
       { freeCommands, handOverCommands },
@@ -69,51 +69,51 @@ function formatPrice(commandsPerLock: number): string {
 }
 
 const TTL_MS = 5000;
-const WAIT_MS = 4000;
+const ACQUIRE_TIMEOUT_MS = 4000;
 
-interface Measurement {
+interface LockMeasurement {
   readonly ms: number;
   readonly count: number;
 }
 
-async function createContenders(
+async function createCompetingClients(
   { namespace, name, keep, newStore, signal }: CheckContext,
   nameSuffix: string,
-  withCounting: (store: Store, onCount: (count: number) => void) => Store,
+  wrapWithCounter: (store: Store, onCount: (count: number) => void) => Store,
 ) {
-  let totalCount = 0;
+  let totalUsageCount = 0;
   const createClient = async () => {
-    const store = withCounting(await newStore(), (count) => {
-      totalCount += count;
+    const store = wrapWithCounter(await newStore(), (count) => {
+      totalUsageCount += count;
     });
     return createLocks({ store, namespace, waitUntil: keep });
   };
   const [holder, waiter] = [await createClient(), await createClient()];
-  const options = { ttlMs: TTL_MS, waitMs: WAIT_MS, signal };
+  const options = { ttlMs: TTL_MS, waitMs: ACQUIRE_TIMEOUT_MS, signal };
   return {
-    async free(): Promise<Measurement> {
-      const [startedAt, countBefore] = [performance.now(), totalCount];
+    async free(): Promise<LockMeasurement> {
+      const [startedAt, usageCountBefore] = [performance.now(), totalUsageCount];
       await (await holder.acquire(name(`${nameSuffix}-free`), options)).release();
-      return { ms: performance.now() - startedAt, count: totalCount - countBefore };
+      return { ms: performance.now() - startedAt, count: totalUsageCount - usageCountBefore };
     },
     /** Times the handover, from the holder's release until the waiter acquires the lock. */
-    async handOver(): Promise<Measurement> {
-      const countBefore = totalCount;
+    async handOver(): Promise<LockMeasurement> {
+      const usageCountBefore = totalUsageCount;
       const lease = await holder.acquire(name(nameSuffix), options);
       let onQueued = () => {};
-      const untilQueued = new Promise<void>((resolve) => {
+      const queuedPromise = new Promise<void>((resolve) => {
         onQueued = resolve;
       });
-      const waiterAcquire = waiter.acquire(name(nameSuffix), {
+      const pendingAcquire = waiter.acquire(name(nameSuffix), {
         ...options,
         onPlace: (position) => position === "taken" && onQueued(),
       });
-      await Promise.race([untilQueued, waiterAcquire]);
+      await Promise.race([queuedPromise, pendingAcquire]);
       const releasedAt = performance.now();
-      const [waiterLease] = await Promise.all([waiterAcquire, lease.release()]);
+      const [waiterLease] = await Promise.all([pendingAcquire, lease.release()]);
       const ms = performance.now() - releasedAt;
       await waiterLease.release();
-      return { ms, count: totalCount - countBefore };
+      return { ms, count: totalUsageCount - usageCountBefore };
     },
   };
 }
@@ -154,7 +154,10 @@ function sha1(text: string): string {
 }
 
 /** Wraps a store to count billed commands: one per script, plus one per call inside it. */
-export function withBilledCount({ run, ...store }: Store, onBilled: (commands: number) => void): Store {
+export function withBilledCount(
+  { run, ...store }: Store,
+  onBilledCommands: (commands: number) => void,
+): Store {
   return {
     ...store,
     async run(script, keys, args, options) {
@@ -164,7 +167,7 @@ export function withBilledCount({ run, ...store }: Store, onBilled: (commands: n
         args,
         options,
       )) as readonly Reply[];
-      onBilled(1 + Number(callCount));
+      onBilledCommands(1 + Number(callCount));
       return reply;
     },
   };

@@ -3,7 +3,7 @@ import {
   type CheckContext,
   type Finding,
   problemFinding,
-  rejectionFinding,
+  serverErrorFinding,
   successFinding,
 } from "../checks-and-findings.ts";
 import { type CommandReply, evalScript, readInfo } from "../database-client.ts";
@@ -12,8 +12,8 @@ import { type CommandReply, evalScript, readInfo } from "../database-client.ts";
  * The replica count to pass to WAIT. No server has this many replicas, so WAIT runs for its full timeout and counts
  * every replica that responds in time.
  */
-const ALL_REPLICAS = "100";
-const WAIT_MS = 300;
+const UNREACHABLE_REPLICA_COUNT = "100";
+const REPLICA_TIMEOUT_MS = 300;
 const POOL_PROBE_COUNT = 6;
 
 /** Checks whether `acks` (replica acknowledgment of lock acquisitions) can be used. */
@@ -32,7 +32,7 @@ export const replicasCheck: Check = {
         "Do not use the acks option with this endpoint.",
       );
     const writeCommand = ["SET", context.key("replicated"), "1", "PX", "10000"];
-    const waitCommand = ["WAIT", ALL_REPLICAS, String(WAIT_MS)];
+    const waitCommand = ["WAIT", UNREACHABLE_REPLICA_COUNT, String(REPLICA_TIMEOUT_MS)];
     const replies = database.sendPipeline
       ? await database.sendPipeline([writeCommand, waitCommand])
       : [await database.ask(writeCommand), await database.ask(waitCommand)];
@@ -46,9 +46,9 @@ function replicaFinding(
   waitReply: CommandReply | undefined,
 ): Finding {
   if (writeReply && "error" in writeReply)
-    return rejectionFinding(context.namespace, "warning", writeReply.error);
+    return serverErrorFinding(context.namespace, "warning", writeReply.error);
   if (!waitReply || "error" in waitReply)
-    return rejectionFinding(context.namespace, "none", waitReply?.error ?? "no response to WAIT", {
+    return serverErrorFinding(context.namespace, "none", waitReply?.error ?? "no response to WAIT", {
       "not-allowed": "To use the acks option, add +wait to the Redis user's ACL.",
       "not-supported": "Do not use the acks option.",
     });
@@ -93,7 +93,7 @@ export const hashSlotsCheck: Check = {
     const multiKeyReply = await evalScript(context, "return 1", keys);
     if (!("error" in multiKeyReply)) return successFinding("one script can access multiple locks' keys");
     if (!/^(?:CROSSSLOT|MOVED)|slot/i.test(multiKeyReply.error))
-      return rejectionFinding(context.namespace, "error", multiKeyReply.error);
+      return serverErrorFinding(context.namespace, "error", multiKeyReply.error);
 
     const singleKeyReplies = await Promise.all(keys.map((key) => evalScript(context, "return 1", [key])));
     if (singleKeyReplies.some((reply) => "error" in reply && /^(?:MOVED|ASK) /.test(reply.error)))

@@ -2,14 +2,14 @@ import { KEY_LOCKING_UNSUPPORTED_ERROR } from "@holdfast/sdk/internal";
 import { KEY_LOCKING } from "@holdfast/sdk/store";
 import {
   type Check,
-  classifyRejection,
   type FindingStatus,
   isKeyAccessDenied,
   problemFinding,
-  rejectionFinding,
+  serverErrorFinding,
+  statusFromServerError,
   successFinding,
 } from "../checks-and-findings.ts";
-import { evalScript, readResult } from "../database-client.ts";
+import { evalScript, unwrapReply } from "../database-client.ts";
 
 /**
  * Calls each command that the lock scripts use, the same way they do. Skips the hash and sorted set commands if DEL and
@@ -61,12 +61,12 @@ export const commandsCheck: Check = {
     const keys = ["text", "hash", "set"].map((suffix) => context.key(suffix));
     const reply = await evalScript(context, TRY_COMMANDS_SCRIPT, keys);
     const errors =
-      "error" in reply ? [reply.error] : (readResult(reply) as string[]).map(context.database.redact);
+      "error" in reply ? [reply.error] : (unwrapReply(reply) as string[]).map(context.database.redact);
     if (errors.length === 0)
       return successFinding(`all ${REQUIRED_COMMANDS.length} required commands work on ${namespace}:*`);
 
-    const keysDenied = errors.some(isKeyAccessDenied);
-    const statuses = new Set<FindingStatus>(errors.map(classifyRejection));
+    const areKeysDenied = errors.some(isKeyAccessDenied);
+    const statuses = new Set<FindingStatus>(errors.map(statusFromServerError));
     const status =
       (["not-allowed", "not-supported"] as const).find((candidate) => statuses.has(candidate)) ?? "unknown";
     const failedCommands =
@@ -75,11 +75,11 @@ export const commandsCheck: Check = {
       status,
       severity: "error",
       found:
-        keysDenied && status === "not-allowed"
+        areKeysDenied && status === "not-allowed"
           ? `no access to keys matching ${namespace}:*`
           : summarizeErrors(failedCommands, errors),
       ...(status === "not-allowed" && {
-        cure: keysDenied
+        cure: areKeysDenied
           ? `Add "~${namespace}:*" to the Redis user's ACL, or choose another --namespace.`
           : `Add ${failedCommands.map((name) => `+${name.toLowerCase()}`).join(" ") || "+eval"} to the Redis user's ACL.`,
       }),
@@ -96,7 +96,7 @@ function summarizeErrors(failedCommands: readonly string[], errors: readonly str
     : firstError;
 }
 
-const SCRIPT_PERMISSION_FIX =
+const SCRIPT_PERMISSION_ADVICE =
   "Add +eval and +evalsha to the user's ACL, or use a full-access token. Read-only tokens can't lock.";
 /** A digest that matches no script. */
 const UNKNOWN_DIGEST = "0".repeat(40);
@@ -109,18 +109,18 @@ export const scriptsCheck: Check = {
   id: "scripts",
   async run(context) {
     const fixByStatus = {
-      "not-allowed": SCRIPT_PERMISSION_FIX,
+      "not-allowed": SCRIPT_PERMISSION_ADVICE,
       "not-supported":
         "Enable EVAL and EVALSHA on the server, or use another server. Locks need Lua scripts.",
     };
     const evalReply = await evalScript(context, "return 1");
     if ("error" in evalReply)
-      return rejectionFinding(context.namespace, "error", evalReply.error, fixByStatus);
+      return serverErrorFinding(context.namespace, "error", evalReply.error, fixByStatus);
     const evalShaReply = await context.database.ask(["EVALSHA", UNKNOWN_DIGEST, "0"]);
     if ("error" in evalShaReply && evalShaReply.error.includes("NOSCRIPT"))
       return successFinding("EVAL and EVALSHA work");
     if ("error" in evalShaReply)
-      return rejectionFinding(context.namespace, "error", evalShaReply.error, fixByStatus);
+      return serverErrorFinding(context.namespace, "error", evalShaReply.error, fixByStatus);
     return problemFinding(
       "error",
       "EVALSHA returns a result for a script that does not exist",
@@ -143,15 +143,15 @@ export const sha1Check: Check = {
     const reply = await evalScript(context, "return redis.sha1hex('abc')");
     if ("result" in reply && reply.result === DIGEST_OF_ABC)
       return successFinding("redis.sha1hex is available");
-    const impact =
+    const impactText =
       "Without sha1hex, locking works, but update(), inspect(), list(), jobs, and the dashboard fail.";
     if ("error" in reply && !/sha1hex|attempt to call/i.test(reply.error))
-      return rejectionFinding(context.namespace, "warning", reply.error);
+      return serverErrorFinding(context.namespace, "warning", reply.error);
     return {
       status: "not-supported",
       severity: "error",
       found: "error" in reply ? reply.error : "redis.sha1hex returns an incorrect digest",
-      cure: `Use Redis 6.2 or newer, or Valkey. ${impact}`,
+      cure: `Use Redis 6.2 or newer, or Valkey. ${impactText}`,
     };
   },
 };
@@ -161,11 +161,11 @@ export const keyLockingCheck: Check = {
   id: "key-locking",
   optional: true,
   async run(context) {
-    const source = `${KEY_LOCKING}return redis.call('EXISTS', KEYS[1])`;
-    const reply = await evalScript(context, source, [context.key("flag")]);
+    const luaSource = `${KEY_LOCKING}return redis.call('EXISTS', KEYS[1])`;
+    const reply = await evalScript(context, luaSource, [context.key("flag")]);
     if (!("error" in reply)) return successFinding("scripts lock only the keys they declare");
     if (!KEY_LOCKING_UNSUPPORTED_ERROR.test(reply.error))
-      return rejectionFinding(context.namespace, "warning", reply.error);
+      return serverErrorFinding(context.namespace, "warning", reply.error);
     const { host } = context.database;
     return {
       status: "not-supported",
@@ -180,18 +180,18 @@ export const keyLockingCheck: Check = {
 };
 
 /** Only `locks.list()`, `holdfast ls`, and the dashboard need SCAN. */
-export const listCheck: Check = {
+export const lockListingCheck: Check = {
   id: "list",
   optional: true,
   async run(context) {
     const pattern = context.key("list");
     const reply = await context.database.ask(["SCAN", "0", "MATCH", pattern, "COUNT", "1"]);
     if (!("error" in reply)) return successFinding("locks can be listed");
-    const cure = "Locking works, but locks cannot be listed.";
-    return rejectionFinding(context.namespace, "warning", reply.error, {
+    const adviceText = "Locking works, but locks cannot be listed.";
+    return serverErrorFinding(context.namespace, "warning", reply.error, {
       "not-allowed": "To list locks, add +scan to the Redis user's ACL. Locking works without it.",
-      "not-supported": cure,
-      unknown: cure,
+      "not-supported": adviceText,
+      unknown: adviceText,
     });
   },
 };

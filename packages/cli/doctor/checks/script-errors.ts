@@ -1,5 +1,5 @@
 import { type Check, problemFinding, successFinding } from "../checks-and-findings.ts";
-import { evalScript, readResult } from "../database-client.ts";
+import { evalScript, unwrapReply } from "../database-client.ts";
 
 /** Runs a failing command that writes nothing. Returns "error" for a standard Redis error, or else the reply's type. */
 const FAILING_COMMAND_SCRIPT = `
@@ -20,7 +20,9 @@ export const scriptErrorsCheck: Check = {
   optional: true,
   needsConnection: true,
   async run(context) {
-    const replyType = readResult(await evalScript(context, FAILING_COMMAND_SCRIPT, [context.key("failing")]));
+    const replyType = unwrapReply(
+      await evalScript(context, FAILING_COMMAND_SCRIPT, [context.key("failing")]),
+    );
     if (replyType === "error") return successFinding("scripts can distinguish errors from values");
     return problemFinding(
       "error",

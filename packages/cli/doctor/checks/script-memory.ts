@@ -1,4 +1,4 @@
-import { type Check, problemFinding, rejectionFinding, successFinding } from "../checks-and-findings.ts";
+import { type Check, problemFinding, serverErrorFinding, successFinding } from "../checks-and-findings.ts";
 import { evalScript } from "../database-client.ts";
 
 /** Allocates and retains ARGV[1] distinct 1 kB strings. */
@@ -35,7 +35,8 @@ export const scriptMemoryCheck: Check = {
     const allocate = (kB: number) => evalScript(context, ALLOCATE_SCRIPT, [], [String(kB)]);
     // Rule out errors unrelated to memory.
     const baselineReply = await allocate(0);
-    if ("error" in baselineReply) return rejectionFinding(context.namespace, "warning", baselineReply.error);
+    if ("error" in baselineReply)
+      return serverErrorFinding(context.namespace, "warning", baselineReply.error);
     let bytes = 0;
     for (const { kB, severity, cure } of MEMORY_REQUIREMENTS) {
       const reply = await allocate(kB);

@@ -3,10 +3,10 @@ import { sleep } from "@holdfast/sdk/internal";
 import {
   type Check,
   type CheckContext,
-  classifyRejection,
   type Finding,
   problemFinding,
-  rejectionFinding,
+  serverErrorFinding,
+  statusFromServerError,
   successFinding,
 } from "../checks-and-findings.ts";
 import { evalScript, NoResponseError, readInfo } from "../database-client.ts";
@@ -36,7 +36,7 @@ export const requestSizeCheck: Check = {
           continue;
         }
         error = reply.error;
-        if (!TOO_LARGE_PATTERN.test(error)) return rejectionFinding(context.namespace, "warning", error);
+        if (!TOO_LARGE_PATTERN.test(error)) return serverErrorFinding(context.namespace, "warning", error);
       } catch (requestError) {
         if (!(requestError instanceof NoResponseError)) throw requestError;
         error = requestError.message;
@@ -64,7 +64,7 @@ function formatBytes(bytes: number): string {
 /** A busy loop that uses no keys. */
 const BUSY_LOOP_SCRIPT = "local n = 0 for i = 1, tonumber(ARGV[1]) do n = n + 1 end return n";
 /** The longest script to try. Some hosts stop scripts after 250 ms. */
-const MAX_SCRIPT_MS = 350;
+const MAX_SCRIPT_DURATION_MS = 350;
 /** Loop iterations in the first script. This many take at most a few milliseconds on any server. */
 const INITIAL_ITERATIONS = 100_000;
 /** Time budget for all scripts combined. */
@@ -73,14 +73,14 @@ const BASELINE_SAMPLE_COUNT = 8;
 /** The shortest measurement to trust. A shorter one may reflect a slow round trip rather than the script's run time. */
 const MIN_MEASURABLE_MS = 30;
 /** Once a script runs this long, the iteration count grows in smaller steps. */
-const SLOW_GROWTH_AFTER_MS = 60;
+const SMALL_STEPS_THRESHOLD_MS = 60;
 /** The check is skipped if other clients send more commands per second than this. */
 const MAX_OPS_PER_SECOND = 100;
 /** A script time limit this high is enough, because lock scripts take about one millisecond. */
-const SUFFICIENT_LIMIT_MS = 100;
+const SUFFICIENT_TIME_LIMIT_MS = 100;
 
 /** Each probe blocks all database clients, so this check is opt-in and is skipped while the database is busy. */
-export const scriptLimitCheck: Check = {
+export const scriptTimeLimitCheck: Check = {
   id: "script-limit",
   isolated: true,
   optional: true,
@@ -108,9 +108,9 @@ async function measureScriptLimit(context: CheckContext): Promise<Finding> {
     const answer = await evalScript(context, BUSY_LOOP_SCRIPT, [], [String(Math.floor(iterations))]);
     return { ms: performance.now() - sentAt, answer };
   };
-  let baselineMs = Number.POSITIVE_INFINITY;
+  let baselineLatencyMs = Number.POSITIVE_INFINITY;
   for (let i = 0; i < BASELINE_SAMPLE_COUNT; i++)
-    baselineMs = Math.min(baselineMs, (await timeBusyLoop(1)).ms);
+    baselineLatencyMs = Math.min(baselineLatencyMs, (await timeBusyLoop(1)).ms);
 
   // A script can't read the elapsed time, so it can't stop itself. Instead, raise the iteration count gradually and
   // time each script on the client.
@@ -120,18 +120,22 @@ async function measureScriptLimit(context: CheckContext): Promise<Finding> {
   const startedAt = performance.now();
   for (
     let iterations = INITIAL_ITERATIONS;
-    ranMs < MAX_SCRIPT_MS * 0.92 && performance.now() - startedAt < TIME_BUDGET_MS;
+    ranMs < MAX_SCRIPT_DURATION_MS * 0.92 && performance.now() - startedAt < TIME_BUDGET_MS;
   ) {
     context.signal.throwIfAborted();
     const { ms, answer } = await timeBusyLoop(iterations);
-    const tookMs = ms - baselineMs;
-    if ("error" in answer) return stoppedScriptFinding(context, ranMs, Math.round(tookMs), answer.error);
+    const scriptDurationMs = ms - baselineLatencyMs;
+    if ("error" in answer)
+      return stoppedScriptFinding(context, ranMs, Math.round(scriptDurationMs), answer.error);
     // Slow runs probably include network delay, so estimate script time from the fastest rate.
-    iterationsPerMs = Math.max(iterationsPerMs, iterations / Math.max(tookMs, MIN_MEASURABLE_MS));
+    iterationsPerMs = Math.max(iterationsPerMs, iterations / Math.max(scriptDurationMs, MIN_MEASURABLE_MS));
     maxIterations = Math.max(maxIterations, iterations);
     ranMs = Math.round(maxIterations / iterationsPerMs);
-    iterations *= Math.min(ranMs < SLOW_GROWTH_AFTER_MS ? 2 : 1.3, MAX_SCRIPT_MS / Math.max(tookMs, 1));
-    await sleep(systemClock, tookMs);
+    iterations *= Math.min(
+      ranMs < SMALL_STEPS_THRESHOLD_MS ? 2 : 1.3,
+      MAX_SCRIPT_DURATION_MS / Math.max(scriptDurationMs, 1),
+    );
+    await sleep(systemClock, scriptDurationMs);
   }
   return successFinding(`a script ran to completion in about ${ranMs} ms; longer scripts were not tried`, {
     ranMs,
@@ -144,12 +148,13 @@ function stoppedScriptFinding(
   stoppedMs: number,
   error: string,
 ): Finding {
-  if (classifyRejection(error) !== "unknown") return rejectionFinding(namespace, "warning", error);
+  if (statusFromServerError(error) !== "unknown") return serverErrorFinding(namespace, "warning", error);
   const data = { ranMs, stoppedMs, error };
   const found = `a script of about ${ranMs} ms completed, but another was stopped after ${stoppedMs} ms: ${error}`;
-  if (ranMs >= SUFFICIENT_LIMIT_MS) return successFinding(found, data);
-  const cure = "Raise the server's script time limit. Lock scripts may take longer than usual under load.";
-  return problemFinding("warning", found, cure, data);
+  if (ranMs >= SUFFICIENT_TIME_LIMIT_MS) return successFinding(found, data);
+  const adviceText =
+    "Raise the server's script time limit. Lock scripts may take longer than usual under load.";
+  return problemFinding("warning", found, adviceText, data);
 }
 
 function skippedFinding(found: string, cure: string): Finding {

@@ -4,10 +4,10 @@ import {
   type CheckContext,
   type Finding,
   problemFinding,
-  rejectionFinding,
+  serverErrorFinding,
   successFinding,
 } from "../checks-and-findings.ts";
-import { evalScript, readResult } from "../database-client.ts";
+import { evalScript, unwrapReply } from "../database-client.ts";
 import { rejectOnAbort } from "../run-checks.ts";
 
 /** Publishes from a script, as a release does. Returns the subscriber count. */
@@ -16,7 +16,7 @@ const PUBLISH_SCRIPT = "return redis.call('PUBLISH', ARGV[1], ARGV[2])";
 const POLLING_NOTICE = "Without notifications, waiters poll, which is slower and uses more requests.";
 
 /** Uses the same format as waiters' channels. */
-function probeChannel({ namespace, name }: Pick<CheckContext, "namespace" | "name">): string {
+function testChannelName({ namespace, name }: Pick<CheckContext, "namespace" | "name">): string {
   return `${namespace}:wake:${name("wake")}`;
 }
 
@@ -24,13 +24,13 @@ const MESSAGE_COUNT = 5;
 const DELIVERY_TIMEOUT_MS = 2000;
 
 /** Checks whether waiters are notified, and how quickly. */
-export const wakeUpsCheck: Check = {
+export const notificationsCheck: Check = {
   id: "wake-ups",
   isolated: true,
   optional: true,
   async run(context) {
     const { subscribe } = await context.newStore();
-    const channel = probeChannel(context);
+    const channel = testChannelName(context);
     let onMessage = (_message: string) => {};
     const subscriptionController = new AbortController();
     const signal = AbortSignal.any([subscriptionController.signal, context.signal]);
@@ -42,7 +42,7 @@ export const wakeUpsCheck: Check = {
     }
 
     const deliveryDelaysMs: number[] = [];
-    let reportsSubscriberCount = true;
+    let hasSubscriberCount = true;
     try {
       for (let i = 0; i < MESSAGE_COUNT; i++) {
         const text = `message ${i}`;
@@ -50,8 +50,8 @@ export const wakeUpsCheck: Check = {
         const deliveryDelay = new Promise<number>((resolve) => {
           onMessage = (message) => message === text && resolve(performance.now() - sentAt);
         });
-        reportsSubscriberCount &&=
-          Number(readResult(await evalScript(context, PUBLISH_SCRIPT, [], [channel, text]))) > 0;
+        hasSubscriberCount &&=
+          Number(unwrapReply(await evalScript(context, PUBLISH_SCRIPT, [], [channel, text]))) > 0;
         const timeoutSignal = abortAfter(DELIVERY_TIMEOUT_MS);
         deliveryDelaysMs.push(
           await Promise.race([
@@ -72,11 +72,11 @@ export const wakeUpsCheck: Check = {
       subscriptionController.abort();
     }
     const delayMs = Number((deliveryDelaysMs.sort((a, b) => a - b)[MESSAGE_COUNT >> 1] ?? 0).toFixed(2));
-    const found = `a waiter is notified ${delayMs.toFixed(1)} ms after the release was sent`;
-    if (reportsSubscriberCount) return successFinding(found, { delayMs, receiversCounted: true });
+    const findingText = `a waiter is notified ${delayMs.toFixed(1)} ms after the release was sent`;
+    if (hasSubscriberCount) return successFinding(findingText, { delayMs, receiversCounted: true });
     return problemFinding(
       "none",
-      `${found}; PUBLISH does not return the number of subscribers`,
+      `${findingText}; PUBLISH does not return the number of subscribers`,
       "No action needed. At worst, releasing a lock sends five unnecessary messages.",
       { delayMs, receiversCounted: false },
     );
@@ -95,25 +95,25 @@ async function diagnoseSubscribeFailure(
       found: "the subscription was not confirmed in time",
       cure: POLLING_NOTICE,
     };
-  return rejectionFinding(namespace, "warning", reply.error, {}, POLLING_NOTICE);
+  return serverErrorFinding(namespace, "warning", reply.error, {}, POLLING_NOTICE);
 }
 
 /**
  * Checks that scripts can publish, which is how a release notifies the next holder. Without that permission, the lock
  * is still released.
  */
-export const channelsCheck: Check = {
+export const publishPermissionCheck: Check = {
   id: "channels",
   optional: true,
   async run(context) {
-    const reply = await evalScript(context, PUBLISH_SCRIPT, [], [probeChannel(context), "-"]);
+    const reply = await evalScript(context, PUBLISH_SCRIPT, [], [testChannelName(context), "-"]);
     if (!("error" in reply)) return successFinding(`can publish to ${context.namespace}:*`);
-    const cure = `Add +publish and "&${context.namespace}:*" to the Redis user's ACL.`;
-    return rejectionFinding(
+    const adviceText = `Add +publish and "&${context.namespace}:*" to the Redis user's ACL.`;
+    return serverErrorFinding(
       context.namespace,
       "warning",
       reply.error,
-      { "not-allowed": cure },
+      { "not-allowed": adviceText },
       POLLING_NOTICE,
     );
   },

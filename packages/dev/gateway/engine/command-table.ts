@@ -37,29 +37,29 @@ const encodeKeySpec = (reply: Reply): string[] => {
   const spec = toFieldMap(reply);
   const readSection = (name: string) => {
     const section = toFieldMap(spec.get(name));
-    const values = toFieldMap(section.get("spec"));
-    return [toText(section.get("type")), (field: string) => toText(values.get(field))] as const;
+    const specFields = toFieldMap(section.get("spec"));
+    return [toText(section.get("type")), (field: string) => toText(specFields.get(field))] as const;
   };
   const [searchType, readSearchField] = readSection("begin_search");
-  const [findKeysType, readFindKeysField] = readSection("find_keys");
-  const startEncodings: Record<string, string> = {
+  const [keyLookupType, readKeyLookupField] = readSection("find_keys");
+  const encodedStartByType: Record<string, string> = {
     index: `i,${readSearchField("index")},`,
     keyword: `k,${readSearchField("startfrom")},${readSearchField("keyword")}`,
   };
-  const keyEncodings: Record<string, string> = {
-    range: `r,${readFindKeysField("lastkey")},${readFindKeysField("keystep")},${readFindKeysField("limit")}`,
-    keynum: `n,${readFindKeysField("keynumidx")},${readFindKeysField("firstkey")},${readFindKeysField("keystep")}`,
+  const encodedKeysByType: Record<string, string> = {
+    range: `r,${readKeyLookupField("lastkey")},${readKeyLookupField("keystep")},${readKeyLookupField("limit")}`,
+    keynum: `n,${readKeyLookupField("keynumidx")},${readKeyLookupField("firstkey")},${readKeyLookupField("keystep")}`,
   };
-  return searchType in startEncodings && findKeysType in keyEncodings
-    ? [`${startEncodings[searchType]},${keyEncodings[findKeysType]}`]
+  return searchType in encodedStartByType && keyLookupType in encodedKeysByType
+    ? [`${encodedStartByType[searchType]},${encodedKeysByType[keyLookupType]}`]
     : [];
 };
 
 /** Parses the `COMMAND` reply, which describes each command's flags and key positions. */
 export const readCommandTable = (reply: Reply): CommandTable => {
   const table = new Map<string, CommandInfo>();
-  const addCommand = (entry: Reply) => {
-    const [name, , flags, , , , , , keySpecs, subcommands] = toArray(entry);
+  const addCommand = (commandReply: Reply) => {
+    const [name, , flags, , , , , , keySpecs, subcommands] = toArray(commandReply);
     table.set(toText(name).toLowerCase(), {
       name: toText(name).toLowerCase(),
       flags: new Set(toArray(flags).map(toText)),
@@ -116,7 +116,7 @@ const isBlocking = (command: Command, flags: ReadonlySet<string> | undefined): b
 };
 
 /** Returns Upstash's error if the command isn't allowed with this token. */
-export const findRejection = (
+export const findCommandRejection = (
   command: Command,
   access: TokenAccess,
   table: CommandTable,

@@ -14,8 +14,8 @@ import {
 /** Maximum idle connections kept for requests that need a dedicated one. */
 const MAX_IDLE_CONNECTIONS = 4;
 /** A healthy engine responds to PING within this time, even on a busy machine. */
-const PROBE_TIMEOUT_MS = 1_000;
-const CONNECT_ATTEMPTS = 20;
+const PING_TIMEOUT_MS = 1_000;
+const MAX_CONNECT_ATTEMPTS = 20;
 const CONNECT_RETRY_DELAY_MS = 25;
 
 type EngineOptions = Pick<GatewayOptions, "redisUrl" | "redisServer"> & { engineTimeoutMs: number };
@@ -130,7 +130,7 @@ export class Engine implements CommandEngine {
       try {
         return await Connection.open(url, options);
       } catch (error) {
-        if (attempt === CONNECT_ATTEMPTS || this.#isClosed) throw error;
+        if (attempt === MAX_CONNECT_ATTEMPTS || this.#isClosed) throw error;
         await sleep(CONNECT_RETRY_DELAY_MS, undefined, { ref: false });
       }
     }
@@ -153,10 +153,12 @@ export class Engine implements CommandEngine {
   }
 
   async #isResponsive(): Promise<boolean> {
-    const pingSucceeded = this.open().then(async (probeConnection) => {
+    const pingResultPromise = this.open().then(async (probeConnection) => {
       const reply = await this.sendInternal(probeConnection, ["PING"]).finally(() => probeConnection.close());
       return !(reply instanceof Error);
     });
-    return Promise.race([pingSucceeded, sleep(PROBE_TIMEOUT_MS, false, { ref: false })]).catch(() => false);
+    return Promise.race([pingResultPromise, sleep(PING_TIMEOUT_MS, false, { ref: false })]).catch(
+      () => false,
+    );
   }
 }

@@ -9,7 +9,9 @@ export class ErrorReply extends Error {
 }
 
 const CR = 13;
-const [ARRAY, BULK, ERROR, INTEGER, STATUS] = Buffer.from("*$-:+") as unknown as number[];
+const [ARRAY_PREFIX, BULK_PREFIX, ERROR_PREFIX, INTEGER_PREFIX, STATUS_PREFIX] = Buffer.from(
+  "*$-:+",
+) as unknown as number[];
 
 /** Parses a connection's RESP2 replies. Each byte is read once, regardless of chunk boundaries. */
 export class ReplyReader {
@@ -19,7 +21,7 @@ export class ReplyReader {
   /** Bytes needed to parse the next part of a reply. */
   #bytesNeeded = 0;
   /** Incomplete arrays, outermost first. */
-  readonly #openArrays: { readonly items: Reply[]; readonly length: number }[] = [];
+  readonly #incompleteArrays: { readonly items: Reply[]; readonly length: number }[] = [];
 
   constructor(onReply: (reply: Reply) => void) {
     this.#onReply = onReply;
@@ -47,16 +49,16 @@ export class ReplyReader {
     const line = bytes.subarray(offset + 1, lineEnd);
     const nextOffset = lineEnd + 2;
     switch (bytes[offset]) {
-      case STATUS:
+      case STATUS_PREFIX:
         this.#addValue(line.toString());
         return nextOffset;
-      case ERROR:
+      case ERROR_PREFIX:
         this.#addValue(new ErrorReply(line.toString()));
         return nextOffset;
-      case INTEGER:
+      case INTEGER_PREFIX:
         this.#addValue(BigInt(line.toString()));
         return nextOffset;
-      case BULK: {
+      case BULK_PREFIX: {
         const length = Number(line);
         if (length < 0) {
           this.#addValue(null);
@@ -67,9 +69,9 @@ export class ReplyReader {
         this.#addValue(bytes.subarray(nextOffset, nextOffset + length));
         return bulkEnd;
       }
-      case ARRAY: {
+      case ARRAY_PREFIX: {
         const length = Number(line);
-        if (length > 0) this.#openArrays.push({ items: [], length });
+        if (length > 0) this.#incompleteArrays.push({ items: [], length });
         else this.#addValue(length < 0 ? null : []);
         return nextOffset;
       }
@@ -84,14 +86,18 @@ export class ReplyReader {
   }
 
   #addValue(reply: Reply): void {
-    let value = reply;
-    for (let array = this.#openArrays.at(-1); array; array = this.#openArrays.at(-1)) {
-      array.items.push(value);
-      if (array.items.length < array.length) return;
-      this.#openArrays.pop();
-      value = array.items;
+    let completedReply = reply;
+    for (
+      let openArray = this.#incompleteArrays.at(-1);
+      openArray;
+      openArray = this.#incompleteArrays.at(-1)
+    ) {
+      openArray.items.push(completedReply);
+      if (openArray.items.length < openArray.length) return;
+      this.#incompleteArrays.pop();
+      completedReply = openArray.items;
     }
-    this.#onReply(value);
+    this.#onReply(completedReply);
   }
 }
 

@@ -31,21 +31,23 @@ let hasWarnedAboutWasm = false;
 export const startLocalServer = async (executable?: string): Promise<LocalServer> => {
   if (executable === WASM_SERVER_NAME) return startWasmServer();
   const path = redisServerPath(executable);
-  const problem =
-    path === null ? "No redis-server or valkey-server was found on the PATH" : await findBinaryProblem(path);
-  if (path !== null && problem === undefined)
+  const unusableReason =
+    path === null
+      ? "No redis-server or valkey-server was found on the PATH"
+      : await findExecutableProblem(path);
+  if (path !== null && unusableReason === undefined)
     return Object.assign(await startRedisServer({ path }), { name: path });
-  if (executable ?? process.env.HOLDFAST_REDIS_SERVER) throw new Error(problem);
+  if (executable ?? process.env.HOLDFAST_REDIS_SERVER) throw new Error(unusableReason);
   if (!hasWarnedAboutWasm)
     process.emitWarning(
-      `${problem}, so Valkey runs as WebAssembly (${VALKEY_WASM_LABEL}).`,
+      `${unusableReason}, so Valkey runs as WebAssembly (${VALKEY_WASM_LABEL}).`,
       "HoldfastWarning",
     );
   hasWarnedAboutWasm = true;
   return startWasmServer();
 };
 
-const findBinaryProblem = async (path: string): Promise<string | undefined> => {
+const findExecutableProblem = async (path: string): Promise<string | undefined> => {
   try {
     const { stdout } = await promisify(execFile)(path, ["--version"]);
     const [, version = "unknown"] = /\bv=(\S+)/.exec(stdout) ?? [];

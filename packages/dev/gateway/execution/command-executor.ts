@@ -1,9 +1,18 @@
 import type { Reply } from "../encode-reply.ts";
-import { type Command, type CommandTable, findRejection, readCommandTable } from "../engine/command-table.ts";
+import {
+  type Command,
+  type CommandTable,
+  findCommandRejection,
+  readCommandTable,
+} from "../engine/command-table.ts";
 import type { CommandEngine } from "../engine/redis-backend.ts";
 import type { CommandRunner } from "../engine/redis-connection.ts";
 import type { TokenAccess } from "../options.ts";
-import { KeyLocking, type KeyLockingOptions, type PreparedCommand } from "../scripts/emulate-key-locking.ts";
+import {
+  KeyLockingEmulator,
+  type KeyLockingOptions,
+  type PreparedCommand,
+} from "../scripts/emulate-key-locking.ts";
 import { type FindScriptFault, ScriptFaultInjector } from "../scripts/fault-injector.ts";
 
 /** Redis's full NOSCRIPT error. Valkey omits "Please use EVAL.", but clients compare the whole message. */
@@ -14,23 +23,24 @@ const finalizeReply = (preparedCommand: PreparedCommand | undefined, rawReply: R
   return reply instanceof Error && reply.message.startsWith("NOSCRIPT") ? NO_SCRIPT_ERROR : reply;
 };
 
-const waitsForReplicas = (command: Command): boolean => command.name === "wait" || command.name === "waitaof";
+const isReplicaWaitCommand = (command: Command): boolean =>
+  command.name === "wait" || command.name === "waitaof";
 
 interface ExecutorOptions extends KeyLockingOptions {
   /** Enables script faults, which requires caching script sources. */
   faults: boolean;
 }
 
-export class Executor {
+export class CommandExecutor {
   readonly #engine: CommandEngine;
   readonly #serverInfo: ServerInfo;
-  readonly #keyLocking: KeyLocking;
+  readonly #keyLocking: KeyLockingEmulator;
   readonly #faultInjector: ScriptFaultInjector | undefined;
 
   constructor(engine: CommandEngine, serverInfo: ServerInfo, options: ExecutorOptions) {
     this.#engine = engine;
     this.#serverInfo = serverInfo;
-    this.#keyLocking = new KeyLocking(serverInfo.commands, serverInfo.valkey, options);
+    this.#keyLocking = new KeyLockingEmulator(serverInfo.commands, serverInfo.valkey, options);
     if (options.faults) this.#faultInjector = new ScriptFaultInjector(engine, serverInfo.valkey);
   }
 
@@ -42,8 +52,8 @@ export class Executor {
   ): Promise<Reply[]> {
     const sendAll = async (connection: CommandRunner): Promise<Reply[]> => {
       const send = async (command: Command): Promise<Reply> => {
-        const rejection = findRejection(command, access, this.#serverInfo.commands);
-        if (rejection) return rejection;
+        const rejectionError = findCommandRejection(command, access, this.#serverInfo.commands);
+        if (rejectionError) return rejectionError;
         const preparedCommand = await this.#prepare(connection, command, findFault);
         return finalizeReply(preparedCommand, await connection.send(preparedCommand.args));
       };
@@ -54,7 +64,7 @@ export class Executor {
       for (const command of commands) replies.push(await send(command));
       return replies;
     };
-    if (!commands.some(waitsForReplicas)) return sendAll(await this.#engine.shared());
+    if (!commands.some(isReplicaWaitCommand)) return sendAll(await this.#engine.shared());
     // Use a dedicated connection, because WAIT would block other requests on the shared one. Send a PING first, because
     // WAIT only covers writes made up to the connection's previous command.
     return this.#engine.withDedicatedConnection(async (connection) => {
@@ -70,8 +80,8 @@ export class Executor {
     findFault?: FindScriptFault,
   ): Promise<Reply[] | Error> {
     for (const command of commands) {
-      const rejection = findRejection(command, access, this.#serverInfo.commands);
-      if (rejection) return rejection;
+      const rejectionError = findCommandRejection(command, access, this.#serverInfo.commands);
+      if (rejectionError) return rejectionError;
     }
     if (commands.length === 0) return [];
     return this.#engine.withDedicatedConnection(async (connection) => {
@@ -89,9 +99,9 @@ export class Executor {
       }
       // EXECABORT doesn't include the reason, but the rejected command's error does.
       const cause = allReplies.find((item) => item instanceof Error);
-      const rejection = cause instanceof Error ? cause : new Error("EXECABORT Transaction discarded.");
-      for (const { reply } of preparedCommands) reply?.(rejection);
-      return rejection;
+      const rejectionError = cause instanceof Error ? cause : new Error("EXECABORT Transaction discarded.");
+      for (const { reply } of preparedCommands) reply?.(rejectionError);
+      return rejectionError;
     });
   }
 

@@ -92,10 +92,10 @@ interface ActiveFault {
 }
 
 /** These faults select scripts instead of requests. */
-const SCRIPT_ACTIONS: ReadonlySet<FaultAction> = new Set(["stop-script", "refuse-publish"]);
+const SCRIPT_FAULT_ACTIONS: ReadonlySet<FaultAction> = new Set(["stop-script", "refuse-publish"]);
 
 /** Checks for a valid timer delay. HTTP input can be any type. */
-const isValidDelay = (ms: unknown): boolean => typeof ms === "number" && ms >= 0 && ms < 2 ** 31;
+const isValidDelay = (value: unknown): boolean => typeof value === "number" && value >= 0 && value < 2 ** 31;
 
 interface OpenStream {
   request: FaultRequest;
@@ -129,8 +129,8 @@ export class FaultRegistry implements FaultControl {
     this.#activeFaults.push(activeFault);
     if (action !== "cut-stream") return;
     for (const { request, cut } of this.#openStreams) {
-      if (!this.#tryReserveUse(activeFault, request)) continue;
-      this.#endReservation(activeFault, true, true);
+      if (!this.#tryReserveFault(activeFault, request)) continue;
+      this.#endFaultReservation(activeFault, true, true);
       cut();
     }
   }
@@ -156,34 +156,36 @@ export class FaultRegistry implements FaultControl {
     const matchedFaults = this.#activeFaults.filter((activeFault) => {
       const { action } = activeFault.fault;
       return (
-        !SCRIPT_ACTIONS.has(action) &&
+        !SCRIPT_FAULT_ACTIONS.has(action) &&
         (action !== "cut-stream" || isStream) &&
-        this.#tryReserveUse(activeFault, faultRequest)
+        this.#tryReserveFault(activeFault, faultRequest)
       );
     });
-    for (const activeFault of matchedFaults) this.#endReservation(activeFault, true, true);
+    for (const activeFault of matchedFaults) this.#endFaultReservation(activeFault, true, true);
     return matchedFaults.map(({ fault }) => fault);
   }
 
   /** Returns a fault lookup for the request's scripts, or `undefined` if there are no script faults. */
   inScripts(path: string): FindScriptFault | undefined {
-    if (!this.#activeFaults.some(({ fault, left }) => SCRIPT_ACTIONS.has(fault.action) && left > 0))
+    if (!this.#activeFaults.some(({ fault, left }) => SCRIPT_FAULT_ACTIONS.has(fault.action) && left > 0))
       return undefined;
-    return (script) => {
-      const request = { path, commands: [[...script]] };
+    return (scriptCommand) => {
+      const request = { path, commands: [[...scriptCommand]] };
       const reserveFault = (action: FaultAction) =>
         this.#activeFaults.find(
-          (activeFault) => activeFault.fault.action === action && this.#tryReserveUse(activeFault, request),
+          (activeFault) => activeFault.fault.action === action && this.#tryReserveFault(activeFault, request),
         );
-      const [stopFault, publishFault] = [reserveFault("stop-script"), reserveFault("refuse-publish")];
-      if (!stopFault && !publishFault) return undefined;
+      const [stopScriptFault, publishFault] = [reserveFault("stop-script"), reserveFault("refuse-publish")];
+      if (!stopScriptFault && !publishFault) return undefined;
       return {
-        afterCalls: stopFault ? (stopFault.fault.afterCalls ?? 0) : Number.POSITIVE_INFINITY,
+        afterCalls: stopScriptFault ? (stopScriptFault.fault.afterCalls ?? 0) : Number.POSITIVE_INFINITY,
         refusesPublish: publishFault !== undefined,
         ended: (outcome) => {
-          if (stopFault && outcome) this.lastScript = { calls: outcome.calls, stopped: outcome.stopped };
-          if (stopFault) this.#endReservation(stopFault, outcome !== undefined, outcome?.stopped);
-          if (publishFault) this.#endReservation(publishFault, outcome?.refused, outcome?.refused);
+          if (stopScriptFault && outcome)
+            this.lastScript = { calls: outcome.calls, stopped: outcome.stopped };
+          if (stopScriptFault)
+            this.#endFaultReservation(stopScriptFault, outcome !== undefined, outcome?.stopped);
+          if (publishFault) this.#endFaultReservation(publishFault, outcome?.refused, outcome?.refused);
         },
       };
     };
@@ -199,8 +201,8 @@ export class FaultRegistry implements FaultControl {
     return () => this.#openStreams.delete(stream);
   }
 
-  /** Returns whether the fault matches. If so, reserves one use until `#endReservation`. */
-  #tryReserveUse(activeFault: ActiveFault, request: FaultRequest): boolean {
+  /** Returns whether the fault matches. If so, reserves one use until `#endFaultReservation`. */
+  #tryReserveFault(activeFault: ActiveFault, request: FaultRequest): boolean {
     if (activeFault.left <= 0 || !(activeFault.fault.when?.(request) ?? true)) return false;
     activeFault.left--;
     activeFault.running++;
@@ -208,12 +210,12 @@ export class FaultRegistry implements FaultControl {
   }
 
   /**
-   * Ends a reservation made by `#tryReserveUse`.
+   * Ends a reservation made by `#tryReserveFault`.
    *
    * @param wasUsed - Whether the reservation counts toward the fault's `times`. If not, it's added back to the fault's
    * remaining uses.
    */
-  #endReservation(activeFault: ActiveFault, wasUsed = false, wasTriggered = false): void {
+  #endFaultReservation(activeFault: ActiveFault, wasUsed = false, wasTriggered = false): void {
     activeFault.running--;
     if (!wasUsed) activeFault.left++;
     if (wasTriggered) this.injected++;

@@ -11,17 +11,17 @@ export interface FaultTransport<TResponse> {
   fail(status: number, error: string, headers: Readonly<Record<string, string>>): TResponse;
 }
 
-type FaultEffect = Omit<Fault, "action" | "times" | "when"> & { action: string };
+type MatchedFault = Omit<Fault, "action" | "times" | "when"> & { action: string };
 
 /** Applies faults to a request. `execute` runs its commands, and `respond` builds the response. */
 export const runWithFaults = async <T, TResponse>(
-  faults: readonly FaultEffect[],
+  faults: readonly MatchedFault[],
   transport: FaultTransport<TResponse>,
   execute: () => Promise<T>,
-  respond: (outcome: T) => TResponse | Promise<TResponse>,
+  respond: (executionResult: T) => TResponse | Promise<TResponse>,
 ): Promise<TResponse> => {
   if (faults.length === 0) return respond(await execute());
-  const findFault = (action: Fault["action"]): FaultEffect | undefined =>
+  const findFault = (action: Fault["action"]): MatchedFault | undefined =>
     faults.find((fault) => fault.action === action);
 
   if (findFault("flush-scripts")) await transport.flushScripts();

@@ -23,7 +23,7 @@ const PRE_EXECUTION_ERROR = /^(ERR unknown (sub)?command|ERR wrong number of arg
 const EMPTY_READING: MeterReading = { requests: 0, commands: 0, billedCommands: 0, bytesIn: 0, bytesOut: 0 };
 
 /** Billed commands come from the engine's command statistics. */
-export class Meter {
+export class UsageMeter {
   readonly #engine: Engine;
   /** Updated by request handlers, except for `billedCommands`, which `look` updates. */
   readonly used: MeterReading = { ...EMPTY_READING };
@@ -108,11 +108,11 @@ const STATS_COMMAND: readonly string[] = ["INFO", "all"];
 
 const NO_STATS: CommandStats = { runId: "", luaReadsConfig: false, calls: new Map() };
 
-const readStats = (info: string): CommandStats => ({
-  runId: /^run_id:(\w+)/m.exec(info)?.[1] ?? "",
-  luaReadsConfig: Number(/^valkey_version:(\d+)/m.exec(info)?.[1] ?? 0) >= 9,
+const readStats = (infoText: string): CommandStats => ({
+  runId: /^run_id:(\w+)/m.exec(infoText)?.[1] ?? "",
+  luaReadsConfig: Number(/^valkey_version:(\d+)/m.exec(infoText)?.[1] ?? 0) >= 9,
   calls: new Map(
-    [...info.matchAll(/^cmdstat_([^:]+):calls=(\d+)/gm)].map(
+    [...infoText.matchAll(/^cmdstat_([^:]+):calls=(\d+)/gm)].map(
       (match) => [String(match[1]), Number(match[2])] as const,
     ),
   ),
@@ -125,15 +125,15 @@ const LUA_RESET_COMMANDS = ["script|flush", "function|flush"];
  * calls since the reset.
  */
 const countCallsBetween = (previousStats: CommandStats, currentStats: CommandStats): number => {
-  const callsTo = (name: string): number => {
-    const calls = currentStats.calls.get(name) ?? 0;
-    const earlierCalls =
+  const countNewCalls = (name: string): number => {
+    const currentCallCount = currentStats.calls.get(name) ?? 0;
+    const previousCallCount =
       previousStats.runId === currentStats.runId ? (previousStats.calls.get(name) ?? 0) : 0;
-    return calls >= earlierCalls ? calls - earlierCalls : calls;
+    return currentCallCount >= previousCallCount ? currentCallCount - previousCallCount : currentCallCount;
   };
   let totalCalls = 0;
-  for (const name of currentStats.calls.keys()) totalCalls += callsTo(name);
+  for (const name of currentStats.calls.keys()) totalCalls += countNewCalls(name);
   if (!currentStats.luaReadsConfig) return totalCalls;
-  const luaResets = LUA_RESET_COMMANDS.reduce((total, name) => total + callsTo(name), 0);
-  return totalCalls - Math.min(luaResets, callsTo("config|get"));
+  const luaResetCount = LUA_RESET_COMMANDS.reduce((total, name) => total + countNewCalls(name), 0);
+  return totalCalls - Math.min(luaResetCount, countNewCalls("config|get"));
 };

@@ -22,8 +22,8 @@ const EVENT_STREAM_HEADERS = {
 };
 
 /** Whether the client accepts an event stream. Wildcards count, because curl and fetch accept any type by default. */
-const acceptsEvents = (accept: string | undefined): boolean =>
-  accept === undefined || /text\/event-stream|text\/\*|\*\/\*/i.test(accept);
+const acceptsEventStream = (acceptHeader: string | undefined): boolean =>
+  acceptHeader === undefined || /text\/event-stream|text\/\*|\*\/\*/i.test(acceptHeader);
 
 /** The rest of the path is the channel name, including slashes, because clients don't encode it. */
 const parseChannel = (segments: readonly string[]): string => {
@@ -32,7 +32,7 @@ const parseChannel = (segments: readonly string[]): string => {
   return channel;
 };
 
-export const streamCommand = ({ incoming, target }: AuthorizedContext): string[] | undefined => {
+export const parseStreamCommand = ({ incoming, target }: AuthorizedContext): string[] | undefined => {
   const [streamKind, ...laterSegments] = target.segments;
   if (incoming.method === "HEAD") return undefined;
   if (streamKind === "subscribe" || streamKind === "psubscribe")
@@ -48,7 +48,7 @@ export const serveStream = async (
   const { closeSignal, faults, meter } = deps;
   const { access, incoming, outgoing, target } = context;
   meter.used.commands++;
-  if (!acceptsEvents(incoming.headers.accept))
+  if (!acceptsEventStream(incoming.headers.accept))
     throw new RequestProblem("ERR this endpoint requires the header Accept: text/event-stream");
   if (command[0] === "MONITOR" && access !== "full")
     throw new RequestProblem(
@@ -56,7 +56,7 @@ export const serveStream = async (
     );
   const request = { path: `/${target.segments.join("/")}`, commands: [[...command]] };
   const matchedFaults = faults.take(() => request, true);
-  const cutFault = matchedFaults.find(({ action }) => action === "cut-stream");
+  const cutStreamFault = matchedFaults.find(({ action }) => action === "cut-stream");
   const dropConnection = () => void incoming.socket.destroy();
   return runWithFaults(
     matchedFaults,
@@ -72,7 +72,7 @@ export const serveStream = async (
       outgoing.writeHead(200, EVENT_STREAM_HEADERS);
       eventStream.pipe(outgoing);
       // Open the stream before cutting it, so the client receives the headers.
-      if (cutFault) setTimeout(dropConnection, cutFault.delayMs ?? 0).unref();
+      if (cutStreamFault) setTimeout(dropConnection, cutStreamFault.delayMs ?? 0).unref();
       return undefined;
     },
   );

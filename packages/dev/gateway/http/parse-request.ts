@@ -6,16 +6,16 @@ import type { CommandArgument } from "../engine/redis-connection.ts";
 import { RequestProblem } from "./request-problem.ts";
 
 /** Returns an argument as the client wrote it. Parsing 12345678901234567890 or 1.10 as a number would change it. */
-const toArgument = (value: unknown): string => {
-  switch (typeof value) {
+const toArgument = (jsonValue: unknown): string => {
+  switch (typeof jsonValue) {
     case "string":
-      return value;
+      return jsonValue;
     case "boolean":
-      return String(value);
+      return String(jsonValue);
     default:
-      if (isLosslessNumber(value)) return value.toString();
+      if (isLosslessNumber(jsonValue)) return jsonValue.toString();
       // Clients send null as the string "null", and undefined as a JSON null. Treat both as "null".
-      if (value === null) return "null";
+      if (jsonValue === null) return "null";
       throw new RequestProblem(
         "ERR failed to parse command: arguments must be strings, numbers, or booleans",
       );
@@ -25,22 +25,22 @@ const toArgument = (value: unknown): string => {
 /** Parses JSON, preserving number formatting. Uses the slower parser only if there are numbers. */
 const readJson = (text: string): unknown => {
   try {
-    const value: unknown = JSON.parse(text);
-    return containsNumber(value) ? parse(text) : value;
+    const jsonValue: unknown = JSON.parse(text);
+    return containsNumber(jsonValue) ? parse(text) : jsonValue;
   } catch {
     throw new RequestProblem("ERR failed to parse request body: it is not valid JSON");
   }
 };
 
-const containsNumber = (value: unknown): boolean =>
-  typeof value === "number" || (Array.isArray(value) && value.some(containsNumber));
+const containsNumber = (jsonValue: unknown): boolean =>
+  typeof jsonValue === "number" || (Array.isArray(jsonValue) && jsonValue.some(containsNumber));
 
-const readCommand = (value: unknown): Command => {
-  if (!Array.isArray(value)) {
+const readCommand = (jsonValue: unknown): Command => {
+  if (!Array.isArray(jsonValue)) {
     throw new RequestProblem("ERR failed to parse command: a command must be a JSON array of strings");
   }
-  if (value.length === 0) throw new RequestProblem("ERR empty command");
-  return createCommand(value.map(toArgument));
+  if (jsonValue.length === 0) throw new RequestProblem("ERR empty command");
+  return createCommand(jsonValue.map(toArgument));
 };
 
 const commandsFromBody = (body: CommandArgument): Command[] => {
@@ -84,13 +84,13 @@ export const readBody = (incoming: IncomingMessage, maxBytes: number): Promise<B
   });
 
 /** A name and its value, or a single word (`?NX`). */
-type QueryPair = readonly [name: string, value?: string];
+type QueryPair = readonly [name: string, jsonValue?: string];
 
 /**
  * The request's path and query. They're parsed without `URL`, which would remove empty and dot segments from the path.
  * Here, those segments are command arguments.
  */
-export interface RequestTarget {
+export interface ParsedRequestUrl {
   /** Percent-encoded segments after the first "/"; `/` has none. */
   segments: readonly string[];
   /** The query's pairs in order, without `_token`. */
@@ -101,11 +101,11 @@ export interface RequestTarget {
 const TOKEN_PARAM = "_token";
 
 const readQueryPair = (queryPart: string): QueryPair => {
-  const [[name, value] = ["", ""]] = new URLSearchParams(queryPart);
-  return queryPart.includes("=") ? [name, value] : [name];
+  const [[name, jsonValue] = ["", ""]] = new URLSearchParams(queryPart);
+  return queryPart.includes("=") ? [name, jsonValue] : [name];
 };
 
-export const readTarget = (rawUrl: string): RequestTarget => {
+export const parseRequestUrl = (rawUrl: string): ParsedRequestUrl => {
   const [path = "", ...queryParts] = rawUrl.split("?");
   const query = queryParts.join("?").split("&").filter(Boolean).map(readQueryPair);
   return {
@@ -129,25 +129,25 @@ export const decodeSegment = (segment: string): CommandArgument => {
 };
 
 /** Parses a command like `/SET/key?EX=10`: path segments, then the raw body, then query parameters. */
-const commandFromTarget = (target: RequestTarget, body: CommandArgument = ""): Command => {
-  const args: CommandArgument[] = target.segments.map(decodeSegment);
+const commandFromUrl = (requestUrl: ParsedRequestUrl, body: CommandArgument = ""): Command => {
+  const args: CommandArgument[] = requestUrl.segments.map(decodeSegment);
   if (body.length > 0) args.push(body);
-  for (const pair of target.query) args.push(...(pair as readonly string[]));
+  for (const pair of requestUrl.query) args.push(...(pair as readonly string[]));
   return createCommand(args);
 };
 
 /** Returns a request's commands. GET bodies are ignored. @throws RequestProblem if there are no commands. */
 export const readCommands = (
-  target: RequestTarget,
+  requestUrl: ParsedRequestUrl,
   body: CommandArgument | undefined,
 ): { kind: RequestKind; commands: Command[] } => {
-  const [firstSegment, ...otherSegments] = target.segments;
-  if (body === undefined) return { kind: "single", commands: [commandFromTarget(target)] };
+  const [firstSegment, ...otherSegments] = requestUrl.segments;
+  if (body === undefined) return { kind: "single", commands: [commandFromUrl(requestUrl)] };
   if (firstSegment === undefined)
     return { kind: "single", commands: [readCommand(readJson(body.toString()))] };
   if (otherSegments.length === 0 && firstSegment === "pipeline")
     return { kind: firstSegment, commands: commandsFromBody(body) };
   if (otherSegments.length === 0 && firstSegment === "multi-exec")
     return { kind: "transaction", commands: commandsFromBody(body) };
-  return { kind: "single", commands: [commandFromTarget(target, body)] };
+  return { kind: "single", commands: [commandFromUrl(requestUrl, body)] };
 };

@@ -4,21 +4,21 @@ import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:
 import { setTimeout as delay } from "node:timers/promises";
 import { errorBody, type GatewayResponse, JSON_HEADERS } from "../encode-reply.ts";
 import type { Engine } from "../engine/redis-backend.ts";
-import type { Executor } from "../execution/command-executor.ts";
+import type { CommandExecutor } from "../execution/command-executor.ts";
 import type { FaultRegistry } from "../execution/fault-registry.ts";
 import type { FaultTransport } from "../execution/inject-fault.ts";
-import type { Meter } from "../execution/usage-meter.ts";
+import type { UsageMeter } from "../execution/usage-meter.ts";
 import type { GatewayToken, TokenAccess } from "../options.ts";
-import type { RequestTarget } from "./parse-request.ts";
+import type { ParsedRequestUrl } from "./parse-request.ts";
 import { RequestProblem } from "./request-problem.ts";
 
 export interface GatewayDeps {
   engine: Engine;
-  executor: Executor;
+  executor: CommandExecutor;
   faults: FaultRegistry;
-  meter: Meter;
-  checkToken: CheckToken;
-  checkAdminToken: CheckToken | undefined;
+  meter: UsageMeter;
+  checkToken: TokenChecker;
+  checkAdminToken: TokenChecker | undefined;
   maxRequestBytes: number;
   /** Aborts when the gateway closes. */
   closeSignal: AbortSignal;
@@ -27,7 +27,7 @@ export interface GatewayDeps {
 export interface RequestContext {
   incoming: IncomingMessage;
   outgoing: ServerResponse;
-  target: RequestTarget;
+  target: ParsedRequestUrl;
 }
 
 export interface AuthorizedContext extends RequestContext {
@@ -71,7 +71,7 @@ export const authorize = async (
   return { ...context, access };
 };
 
-const digest = (token: string): Buffer => createHash("sha256").update(token).digest();
+const hashToken = (token: string): Buffer => createHash("sha256").update(token).digest();
 
 const BEARER_PATTERN = /^Bearer +(.+)$/i;
 
@@ -79,15 +79,20 @@ const BEARER_PATTERN = /^Bearer +(.+)$/i;
  * Returns a token's access level, or `undefined` if the token is invalid or missing. The query token is used only if
  * there's no Authorization header.
  */
-export type CheckToken = (authorization: string | undefined, queryToken?: string) => TokenAccess | undefined;
+export type TokenChecker = (
+  authorization: string | undefined,
+  queryToken?: string,
+) => TokenAccess | undefined;
 
 /** Compares tokens in constant time. */
-export const createTokenChecker = (tokens: readonly Pick<GatewayToken, "token" | "access">[]): CheckToken => {
-  const knownTokens = tokens.map(({ token, access }) => ({ digest: digest(token), access }));
+export const createTokenChecker = (
+  tokens: readonly Pick<GatewayToken, "token" | "access">[],
+): TokenChecker => {
+  const knownTokens = tokens.map(({ token, access }) => ({ digest: hashToken(token), access }));
   return (authorization, queryToken) => {
     const token = authorization === undefined ? queryToken : BEARER_PATTERN.exec(authorization)?.[1];
     if (token === undefined) return undefined;
-    const sentDigest = digest(token);
+    const sentDigest = hashToken(token);
     return knownTokens.filter((candidate) => timingSafeEqual(candidate.digest, sentDigest))[0]?.access;
   };
 };

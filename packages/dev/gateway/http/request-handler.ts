@@ -11,8 +11,8 @@ import {
 import { EngineUnavailableError } from "../engine/redis-connection.ts";
 import type { Fault } from "../execution/fault-registry.ts";
 import { runWithFaults } from "../execution/inject-fault.ts";
-import { serveStream, streamCommand } from "./event-streams.ts";
-import { readBody, readCommands, readTarget } from "./parse-request.ts";
+import { parseStreamCommand, serveStream } from "./event-streams.ts";
+import { parseRequestUrl, readBody, readCommands } from "./parse-request.ts";
 import {
   type AuthorizedContext,
   authorize,
@@ -55,7 +55,7 @@ export const createApp = (deps: GatewayDeps): RequestListener => {
   const { closeSignal, faults, meter } = deps;
   const routeRequest = async (context: RequestContext): Promise<GatewayResponse | undefined> => {
     const authorizedContext = await authorize(deps, context);
-    const command = streamCommand(authorizedContext);
+    const command = parseStreamCommand(authorizedContext);
     return command ? serveStream(deps, authorizedContext, command) : serveCommands(deps, authorizedContext);
   };
   const serveClient = async (context: RequestContext): Promise<void> => {
@@ -79,7 +79,7 @@ export const createApp = (deps: GatewayDeps): RequestListener => {
   };
 
   return (incoming, outgoing) => {
-    const context = { incoming, outgoing, target: readTarget(incoming.url ?? "/") };
+    const context = { incoming, outgoing, target: parseRequestUrl(incoming.url ?? "/") };
     if (incoming.method === "OPTIONS") handlePreflight(context);
     else
       (context.target.segments[0] === "admin" ? serveAdmin : serveClient)(context).catch(() =>
@@ -131,8 +131,8 @@ const handleAdmin = async (
     try {
       faults.inject(readFault(JSON.parse(body.toString()) as FaultBody));
     } catch (error) {
-      const problem = error instanceof TypeError ? error.message : "the fault is not valid JSON";
-      throw new RequestProblem(`ERR ${problem}`);
+      const errorMessage = error instanceof TypeError ? error.message : "the fault is not valid JSON";
+      throw new RequestProblem(`ERR ${errorMessage}`);
     }
   } else if (route !== "GET meter" && route !== "GET faults")
     throw new RequestProblem("ERR no such admin path", 404);
@@ -180,6 +180,6 @@ const serveCommands = async (
         ? executor.transaction(commands, access, findScriptFault)
         : executor.run(commands, access, findScriptFault);
     },
-    (outcome) => buildResponse(kind, outcome, format),
+    (repliesOrError) => buildResponse(kind, repliesOrError, format),
   );
 };

@@ -28,38 +28,38 @@ export interface KeyLockingOptions {
  * Emulates Upstash's `#!lua flags=allow-key-locking` by replacing the flag with equivalent checks. Clients still use
  * the original source's digest.
  */
-export class KeyLocking {
+export class KeyLockingEmulator {
   readonly #buildPrologue: PrologueBuilder;
-  readonly #isStrict: boolean;
+  readonly #isStrictKeyLocking: boolean;
   readonly #rewrittenDigests = new Map<string, string>();
 
-  constructor(table: CommandTable, isValkey: boolean, options: KeyLockingOptions) {
-    this.#buildPrologue = createPrologueBuilder(table, isValkey, options.declaredKeysOnly ?? true);
-    this.#isStrict = options.strictKeyLocking;
+  constructor(commandTable: CommandTable, isValkey: boolean, options: KeyLockingOptions) {
+    this.#buildPrologue = createPrologueBuilder(commandTable, isValkey, options.declaredKeysOnly ?? true);
+    this.#isStrictKeyLocking = options.strictKeyLocking;
   }
 
   prepare({ name, args }: Command): PreparedCommand {
     switch (name === "script" ? `script ${lowercaseArg(args[1])}` : name) {
       case "eval":
       case "eval_ro":
-        return this.#withSource(args, 1);
+        return this.#rewriteSourceArg(args, 1);
       case "script load": {
-        const preparedCommand = this.#withSource(args, 2);
+        const preparedCommand = this.#rewriteSourceArg(args, 2);
         if (preparedCommand.args === args) return preparedCommand;
         const digest = Buffer.from(sha1(args[2] as CommandArgument));
         return { ...preparedCommand, reply: (reply) => (reply instanceof Error ? reply : digest) };
       }
       case "evalsha":
       case "evalsha_ro":
-        return { args: this.#withDigests(args, 1, 2) };
+        return { args: this.#rewriteDigestArgs(args, 1, 2) };
       case "script exists":
-        return { args: this.#withDigests(args, 2, args.length) };
+        return { args: this.#rewriteDigestArgs(args, 2, args.length) };
       default:
         return { args };
     }
   }
 
-  #withSource(args: readonly CommandArgument[], sourceIndex: number): PreparedCommand {
+  #rewriteSourceArg(args: readonly CommandArgument[], sourceIndex: number): PreparedCommand {
     const originalSource = args[sourceIndex];
     const source = originalSource && this.#addKeyChecks(originalSource);
     if (!originalSource || !source || source === originalSource) return { args, source };
@@ -67,7 +67,7 @@ export class KeyLocking {
     return { args: args.with(sourceIndex, source), source };
   }
 
-  #withDigests(
+  #rewriteDigestArgs(
     args: readonly CommandArgument[],
     startIndex: number,
     endIndex: number,
@@ -81,11 +81,11 @@ export class KeyLocking {
   }
 
   /** Replaces the flag with key checks, or returns the original source if no change is needed. */
-  #addKeyChecks(source: CommandArgument): CommandArgument {
+  #addKeyChecks(luaSource: CommandArgument): CommandArgument {
     // Fast path: most scripts have no shebang, so check the first byte.
-    const hasShebang = source[0] === "#" || source[0] === 0x23;
-    if (!hasShebang && !this.#isStrict) return source;
-    return rewriteSource(source, (text) =>
+    const hasShebang = luaSource[0] === "#" || luaSource[0] === 0x23;
+    if (!hasShebang && !this.#isStrictKeyLocking) return luaSource;
+    return rewriteSource(luaSource, (text) =>
       hasShebang ? this.#rewriteShebang(text) : this.#withPrologue(text),
     );
   }
@@ -93,7 +93,7 @@ export class KeyLocking {
   #rewriteShebang(text: string): string {
     const [shebangLine, optionText = ""] = SHEBANG.exec(text) ?? [];
     if (shebangLine === undefined) return text;
-    const body = text.slice(shebangLine.length);
+    const scriptBody = text.slice(shebangLine.length);
     const shebangOptions = optionText.split(/[ \t]+/).filter(Boolean);
     const flags = new Set(
       shebangOptions.flatMap((option) => /^flags=(.*)/.exec(option)?.[1]?.split(",") ?? []),
@@ -104,15 +104,15 @@ export class KeyLocking {
     const keptOptions = shebangOptions.filter((option) => !/^(flags|name)=/.test(option));
     if (flags.size > 0) keptOptions.push(`flags=${[...flags].join(",")}`);
     const shebang = ["#!lua", ...keptOptions].join(" ");
-    if (!allowsKeyLocking && !this.#isStrict) return `${shebang}\n${body}`;
+    if (!allowsKeyLocking && !this.#isStrictKeyLocking) return `${shebang}\n${scriptBody}`;
     // If `allow-key-locking` was the only option, replace the whole shebang line with the key checks.
     return allowsKeyLocking && keptOptions.length === 0
-      ? `${this.#buildPrologue(body)}\n${body}`
-      : `${shebang}\n${this.#withPrologue(body)}`;
+      ? `${this.#buildPrologue(scriptBody)}\n${scriptBody}`
+      : `${shebang}\n${this.#withPrologue(scriptBody)}`;
   }
 
-  #withPrologue(body: string): string {
-    return `${this.#buildPrologue(body)} ${body}`;
+  #withPrologue(scriptBody: string): string {
+    return `${this.#buildPrologue(scriptBody)} ${scriptBody}`;
   }
 }
 

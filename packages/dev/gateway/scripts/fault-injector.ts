@@ -3,9 +3,9 @@ import type { CommandEngine } from "../engine/redis-backend.ts";
 import type { CommandArgument, CommandRunner } from "../engine/redis-connection.ts";
 import { type PreparedCommand, setInLruCache, sha1 } from "./emulate-key-locking.ts";
 import {
-  readOutcome,
   type ScriptFaultOptions,
   type ScriptOutcome,
+  unwrapScriptReply,
   wrapWithFaults,
 } from "./lua-fault-wrapper.ts";
 
@@ -15,7 +15,7 @@ interface ScriptFault extends ScriptFaultOptions {
 }
 
 /** Returns the faults for a script, given its command. */
-export type FindScriptFault = (script: readonly string[]) => ScriptFault | undefined;
+export type FindScriptFault = (scriptCommand: readonly string[]) => ScriptFault | undefined;
 
 /**
  * Maximum number of cached script sources. Injecting a fault requires the source, so an evicted script runs without
@@ -49,15 +49,15 @@ export class ScriptFaultInjector {
     const fault = name.startsWith("eval") ? findFault(originalArgs.map(String)) : undefined;
     if (!fault) return preparedCommand;
     const evalCommand = name.endsWith("_ro") ? "EVAL_RO" : "EVAL";
-    const source = await this.#resolveSource(connection, preparedCommand);
-    if (source === undefined) {
+    const luaSource = await this.#resolveSource(connection, preparedCommand);
+    if (luaSource === undefined) {
       fault.ended(undefined);
       return preparedCommand;
     }
     return {
-      args: [evalCommand, wrapWithFaults(source, fault, this.#isValkey), ...preparedCommand.args.slice(2)],
+      args: [evalCommand, wrapWithFaults(luaSource, fault, this.#isValkey), ...preparedCommand.args.slice(2)],
       reply: (reply) => {
-        const unwrappedReply = readOutcome(reply);
+        const unwrappedReply = unwrapScriptReply(reply);
         fault.ended(unwrappedReply?.outcome);
         return unwrappedReply ? unwrappedReply.reply : reply;
       },

@@ -5,7 +5,7 @@ import type { CommandArgument } from "../engine/redis-connection.ts";
 export const toOneLine = (lua: string): string => lua.replace(/\s*\n\s*/g, " ").trim();
 
 /** `sealed(own, under)` returns a read-only table that looks up fields in `own`, then `under`. */
-export const SEALED_TABLE_LUA = `
+export const READONLY_TABLE_LUA = `
   local function sealed(own, under)
     return setmetatable({}, {
       __index = function(_, name)
@@ -20,13 +20,13 @@ export const SEALED_TABLE_LUA = `
 
 /** Rewrites a script's source, preserving non-UTF-8 bytes. Returns the original if nothing changed. */
 export const rewriteSource = (
-  source: CommandArgument,
+  luaSource: CommandArgument,
   rewrite: (text: string) => string,
 ): CommandArgument => {
-  const text = source.toString(typeof source === "string" ? undefined : "latin1");
+  const text = luaSource.toString(typeof luaSource === "string" ? undefined : "latin1");
   const rewrittenText = rewrite(text);
-  if (rewrittenText === text) return source;
-  return typeof source === "string" ? rewrittenText : Buffer.from(rewrittenText, "latin1");
+  if (rewrittenText === text) return luaSource;
+  return typeof luaSource === "string" ? rewrittenText : Buffer.from(rewrittenText, "latin1");
 };
 
 /**
@@ -35,9 +35,9 @@ export const rewriteSource = (
  */
 const WHOLE_DATABASE_COMMANDS = ["flushall", "flushdb", "keys", "randomkey", "scan", "swapdb"];
 
-const listKeySpecs = (table: CommandTable): ReadonlyMap<string, string> => {
+const listKeySpecs = (commandTable: CommandTable): ReadonlyMap<string, string> => {
   const keySpecs = new Map(WHOLE_DATABASE_COMMANDS.map((name) => [name, "*"]));
-  for (const { name, keys, flags } of table.values()) {
+  for (const { name, keys, flags } of commandTable.values()) {
     // Scripts cannot call these commands, so they need no entry.
     if (keys.length === 0 || flags.has("noscript")) continue;
     const sortStoreSpec = name === "sort" ? ";k,1,STORE,r,0,1,0" : "";
@@ -47,31 +47,31 @@ const listKeySpecs = (table: CommandTable): ReadonlyMap<string, string> => {
 };
 
 /** The most common case: one key, in the first argument. */
-const FIRST_ARGUMENT_SPEC = "i,1,,r,0,1,0";
+const FIRST_ARG_KEY_SPEC = "i,1,,r,0,1,0";
 
 /**
  * Builds a small Lua lookup table of the commands whose names appear in the script. Each value is a key specification,
- * 1 for `FIRST_ARGUMENT_SPEC`, or false if the command has no keys. Without this table, the key check would search the
+ * 1 for `FIRST_ARG_KEY_SPEC`, or false if the command has no keys. Without this table, the key check would search the
  * list of all commands, which takes longer than most scripts. Command names built at runtime still use that list.
  */
-const buildSpecLookup = (
-  source: string,
-  table: CommandTable,
+const buildKeySpecLookup = (
+  luaSource: string,
+  commandTable: CommandTable,
   keySpecs: ReadonlyMap<string, string>,
 ): string => {
   const luaEntries: string[] = [];
-  for (const name of new Set(source.toLowerCase().match(/[a-z][a-z0-9_.-]*/g))) {
-    const spec = keySpecs.get(name);
+  for (const name of new Set(luaSource.toLowerCase().match(/[a-z][a-z0-9_.-]*/g))) {
+    const keySpec = keySpecs.get(name);
     // Subcommands are looked up in the full list.
-    if (table.get(name)?.hasSubcommands) continue;
-    if (spec !== undefined)
-      luaEntries.push(`['${name}']=${spec === FIRST_ARGUMENT_SPEC ? "1" : `'${spec}'`}`);
-    else if (table.has(name)) luaEntries.push(`['${name}']=false`);
+    if (commandTable.get(name)?.hasSubcommands) continue;
+    if (keySpec !== undefined)
+      luaEntries.push(`['${name}']=${keySpec === FIRST_ARG_KEY_SPEC ? "1" : `'${keySpec}'`}`);
+    else if (commandTable.has(name)) luaEntries.push(`['${name}']=false`);
   }
   return luaEntries.join(",");
 };
 
-export type PrologueBuilder = (source: string) => string;
+export type PrologueBuilder = (luaSource: string) => string;
 
 /**
  * Generates the Lua prologue for `allow-key-locking` scripts. The prologue replaces `redis` with a copy whose `call`
@@ -86,27 +86,32 @@ export type PrologueBuilder = (source: string) => string;
  * with a key in KEYS.
  */
 export const createPrologueBuilder = (
-  table: CommandTable,
+  commandTable: CommandTable,
   isValkey: boolean,
   declaredKeysOnly: boolean,
 ): PrologueBuilder => {
-  const keySpecs = listKeySpecs(table);
-  const specList = `\\n${[...keySpecs].map(([name, spec]) => `${name} ${spec}`).join("\\n")}\\n`;
-  return (source) =>
+  const keySpecs = listKeySpecs(commandTable);
+  const keySpecsText = `\\n${[...keySpecs].map(([name, keySpec]) => `${name} ${keySpec}`).join("\\n")}\\n`;
+  return (luaSource) =>
     toOneLine(
-      buildKeyCheckPrologue(specList, buildSpecLookup(source, table, keySpecs), isValkey, declaredKeysOnly),
+      buildKeyCheckPrologue(
+        keySpecsText,
+        buildKeySpecLookup(luaSource, commandTable, keySpecs),
+        isValkey,
+        declaredKeysOnly,
+      ),
     );
 };
 
 const buildKeyCheckPrologue = (
-  specList: string,
-  specLookup: string,
+  keySpecsText: string,
+  luaLookupEntries: string,
   isValkey: boolean,
   declaredKeysOnly: boolean,
 ): string => `
 local redis, ${isValkey ? "server, " : ""}_G, loadstring, load = (function()
-  local engine, globals, specs = redis, _G, '${specList}'
-  local named = {${specLookup}}
+  local engine, globals, specs = redis, _G, '${keySpecsText}'
+  local named = {${luaLookupEntries}}
   local declared, locked = {}, {}
   local function tag(key) return string.match(key, '^[^{]*{([^}]+)}') end
   for i = 1, #KEYS do
@@ -170,7 +175,7 @@ local redis, ${isValkey ? "server, " : ""}_G, loadstring, load = (function()
     end
     return nil
   end
-${SEALED_TABLE_LUA}
+${READONLY_TABLE_LUA}
   local function no_code() return error({err = "ERR code built at run time is not allowed in Lua scripts when 'allow-key-locking' flag is set"}, 0) end
   local checked = sealed({
     call = function(...)

@@ -1,5 +1,5 @@
 import type { CommandArgument } from "../engine/redis-connection.ts";
-import { rewriteSource, SEALED_TABLE_LUA, toOneLine } from "./key-check-prologue.ts";
+import { READONLY_TABLE_LUA, rewriteSource, toOneLine } from "./key-check-prologue.ts";
 
 /** How far a script ran. */
 export interface ScriptRun {
@@ -32,25 +32,25 @@ const SHEBANG = /^#!.*\n/;
 /**
  * Rewrites a script to inject faults. If the script is stopped, its earlier writes are kept, and neither `pcall` nor
  * `redis.pcall` can catch the stop. The rewritten script wraps its reply to include the call count, so unwrap it with
- * {@link readOutcome}.
+ * {@link unwrapScriptReply}.
  *
  * @param isValkey - Whether the engine also exposes the API as `server`, as Valkey does.
  */
 export const wrapWithFaults = (
-  source: CommandArgument,
+  luaSource: CommandArgument,
   faultOptions: ScriptFaultOptions,
   isValkey: boolean,
 ): CommandArgument => {
   const shadowedGlobals = `redis, ${isValkey ? "server, " : ""}_G, pcall, xpcall`;
-  const prefix = toOneLine(buildFaultPrologue(faultOptions, isValkey));
-  return rewriteSource(source, (text) => {
+  const faultPrologue = toOneLine(buildFaultPrologue(faultOptions, isValkey));
+  return rewriteSource(luaSource, (text) => {
     const shebang = SHEBANG.exec(text)?.[0] ?? "";
-    return `${shebang}${prefix}(function(${shadowedGlobals}, ...) ${text.slice(shebang.length)}\nend)`;
+    return `${shebang}${faultPrologue}(function(${shadowedGlobals}, ...) ${text.slice(shebang.length)}\nend)`;
   });
 };
 
 /** Parses a {@link wrapWithFaults} script's reply. Returns `undefined` if the engine rejected the script. */
-export const readOutcome = <R>(
+export const unwrapScriptReply = <R>(
   reply: R | readonly R[] | null,
 ): { outcome: ScriptOutcome; reply: R | null } | undefined => {
   if (!Array.isArray(reply)) return undefined;
@@ -71,7 +71,7 @@ const buildFaultPrologue = (
 return (function()
   local engine, globals, catch, xcatch = redis, _G, pcall, xpcall
   local calls, stopped, refused = 0, false, false
-  ${SEALED_TABLE_LUA}
+  ${READONLY_TABLE_LUA}
   local function check()
     if stopped or calls >= ${Number.isFinite(afterCalls) ? afterCalls : "math.huge"} then
       stopped = true

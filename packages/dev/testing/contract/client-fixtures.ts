@@ -25,7 +25,7 @@ export interface ContractClients {
   /** Returns an unused lock name or key. */
   name(): string;
   /** Starts each wait only after the server has queued the previous one. */
-  enqueue<T>(name: string, ...waitStarters: (() => Promise<T>)[]): Promise<Promise<T>[]>;
+  enqueue<T>(name: string, ...acquireCallbacks: (() => Promise<T>)[]): Promise<Promise<T>[]>;
   untilWaiting(name: string, count: number): Promise<void>;
 }
 
@@ -68,15 +68,15 @@ export function contractClients({ makeStore, closeStore }: StoreContract): Contr
 }
 
 export function createEnqueue(untilWaiting: ContractClients["untilWaiting"]): ContractClients["enqueue"] {
-  return async (name, ...waitStarters) => {
-    const startedWaits: ReturnType<(typeof waitStarters)[number]>[] = [];
-    for (const startWait of waitStarters) {
-      const pendingAcquire = startWait();
+  return async (name, ...acquireCallbacks) => {
+    const pendingAcquires: ReturnType<(typeof acquireCallbacks)[number]>[] = [];
+    for (const startAcquire of acquireCallbacks) {
+      const pendingAcquire = startAcquire();
       pendingAcquire.catch(() => {});
-      startedWaits.push(pendingAcquire);
-      await untilWaiting(name, startedWaits.length);
+      pendingAcquires.push(pendingAcquire);
+      await untilWaiting(name, pendingAcquires.length);
     }
-    return startedWaits;
+    return pendingAcquires;
   };
 }
 
@@ -86,7 +86,7 @@ export function createEnqueue(untilWaiting: ContractClients["untilWaiting"]): Co
  */
 export function makeKillable(store: Store): { readonly store: Store; die(): Promise<void> } {
   let isDead = false;
-  const inFlight: Promise<unknown>[] = [];
+  const inFlightRequests: Promise<unknown>[] = [];
   const killController = new AbortController();
   const neverSettle = () => new Promise<never>(() => {});
   return {
@@ -95,7 +95,7 @@ export function makeKillable(store: Store): { readonly store: Store; die(): Prom
       run: async (...args) => {
         if (isDead) return neverSettle();
         const reply = store.run(...args);
-        inFlight.push(reply);
+        inFlightRequests.push(reply);
         return reply.then((value) => (isDead ? neverSettle() : value));
       },
       ...(store.subscribe && {
@@ -110,13 +110,13 @@ export function makeKillable(store: Store): { readonly store: Store; die(): Prom
     async die() {
       isDead = true;
       killController.abort();
-      await Promise.allSettled(inFlight);
+      await Promise.allSettled(inFlightRequests);
     },
   };
 }
 
 /** Wraps a store to disable notifications, forcing waiters to poll. */
-export function withoutWakeUps(store: Store): Store {
+export function withoutNotifications(store: Store): Store {
   const { subscribe: _, ...pollingStore } = store;
   return pollingStore;
 }

@@ -3,7 +3,7 @@ import { expect, it, vi } from "vitest";
 import type { ContractClients } from "./client-fixtures.ts";
 
 export function readWriteContract({ enqueue, locks, name }: ContractClients): void {
-  const openLock = async (lock: string) => (await locks()).readWrite(lock);
+  const openLock = async (lockName: string) => (await locks()).readWrite(lockName);
 
   it("readers share the lock, and a writer holds it exclusively", async () => {
     const [a, b, c] = await openWithThreeClients(name(), openLock);
@@ -17,11 +17,11 @@ export function readWriteContract({ enqueue, locks, name }: ContractClients): vo
   });
 
   it("P6 a reader waits behind a writer that was already waiting", async () => {
-    const lock = name();
-    const [a, b, c] = await openWithThreeClients(lock, openLock);
+    const lockName = name();
+    const [a, b, c] = await openWithThreeClients(lockName, openLock);
     const firstReader = await a.read.acquire();
     const [pendingWriter, pendingReader] = await enqueue(
-      lock,
+      lockName,
       () => b.write.acquire(),
       () => c.read.acquire(),
     );
@@ -33,8 +33,8 @@ export function readWriteContract({ enqueue, locks, name }: ContractClients): vo
   });
 
   it("a reader's lease expires even while another reader keeps renewing its own lease", async () => {
-    const lock = name();
-    const [a, b, c] = await openWithThreeClients(lock, openLock);
+    const lockName = name();
+    const [a, b, c] = await openWithThreeClients(lockName, openLock);
     const expiringLease = await a.read.acquire({ ttlMs: 500 });
     const renewedLease = await b.read.acquire({ ttlMs: 700, renew: true });
     await vi.waitFor(() => expect(expiringLease.signal.aborted).toBe(true), 3000);
@@ -45,8 +45,8 @@ export function readWriteContract({ enqueue, locks, name }: ContractClients): vo
   });
 
   it("a writer can downgrade to a reader, and a reader can upgrade only if there are no other readers", async () => {
-    const lock = name();
-    const [a, b] = await openWithThreeClients(lock, openLock);
+    const lockName = name();
+    const [a, b] = await openWithThreeClients(lockName, openLock);
     const lease = await a.write.acquire();
     await a.downgrade(lease);
     const otherReader = await b.read.acquire({ waitMs: 0 });
@@ -60,8 +60,11 @@ export function readWriteContract({ enqueue, locks, name }: ContractClients): vo
   });
 }
 
-async function openWithThreeClients<T>(lock: string, open: (lock: string) => Promise<T>): Promise<[T, T, T]> {
-  return [await open(lock), await open(lock), await open(lock)];
+async function openWithThreeClients<T>(
+  lockName: string,
+  openForClient: (lockName: string) => Promise<T>,
+): Promise<[T, T, T]> {
+  return [await openForClient(lockName), await openForClient(lockName), await openForClient(lockName)];
 }
 
 function skewedClock(offsetMs: number): Clock {
@@ -69,12 +72,12 @@ function skewedClock(offsetMs: number): Clock {
 }
 
 export function semaphoreContract({ enqueue, locks, name }: ContractClients): void {
-  const openSemaphore = async (lock: string, permits: number, options = {}) =>
-    (await locks(options)).semaphore(lock, { permits });
+  const openSemaphore = async (lockName: string, permits: number, options = {}) =>
+    (await locks(options)).semaphore(lockName, { permits });
 
   it("grants a lease only if its weight fits in the remaining permits", async () => {
-    const lock = name();
-    const [a, b] = [await openSemaphore(lock, 3), await openSemaphore(lock, 3)];
+    const lockName = name();
+    const [a, b] = [await openSemaphore(lockName, 3), await openSemaphore(lockName, 3)];
     const heavyLease = await a.acquire({ weight: 2 });
     const lightLease = await b.acquire();
     expect(await b.tryAcquire()).toBeNull();
@@ -85,11 +88,11 @@ export function semaphoreContract({ enqueue, locks, name }: ContractClients): vo
   });
 
   it("P1 a holder with a long TTL keeps its permit when another holder's short lease expires", async () => {
-    const lock = name();
+    const lockName = name();
     const [a, b, c] = [
-      await openSemaphore(lock, 2),
-      await openSemaphore(lock, 2),
-      await openSemaphore(lock, 2),
+      await openSemaphore(lockName, 2),
+      await openSemaphore(lockName, 2),
+      await openSemaphore(lockName, 2),
     ];
     const longLease = await a.acquire({ ttlMs: 60_000 });
     const shortLease = await b.acquire({ ttlMs: 800 });
@@ -100,11 +103,11 @@ export function semaphoreContract({ enqueue, locks, name }: ContractClients): vo
   });
 
   it("P1 a client whose clock is wrong by hours neither steals nor loses a permit", async () => {
-    const lock = name();
-    const accurateClient = await openSemaphore(lock, 1);
+    const lockName = name();
+    const accurateClient = await openSemaphore(lockName, 1);
     for (const offsetMs of [-7_200_000, 6000, 7_200_000]) {
       const lease = await accurateClient.acquire({ ttlMs: 30_000 });
-      const skewedClient = await openSemaphore(lock, 1, { clock: skewedClock(offsetMs) });
+      const skewedClient = await openSemaphore(lockName, 1, { clock: skewedClock(offsetMs) });
       expect(await skewedClient.tryAcquire()).toBeNull();
       await lease.release();
       const skewedLease = await skewedClient.acquire({ ttlMs: 30_000 });
@@ -115,30 +118,30 @@ export function semaphoreContract({ enqueue, locks, name }: ContractClients): vo
   });
 
   it("P6 a waiter that needs fewer permits doesn't overtake an earlier waiter that needs more", async () => {
-    const lock = name();
+    const lockName = name();
     const [a, b, c] = [
-      await openSemaphore(lock, 2),
-      await openSemaphore(lock, 2),
-      await openSemaphore(lock, 2),
+      await openSemaphore(lockName, 2),
+      await openSemaphore(lockName, 2),
+      await openSemaphore(lockName, 2),
     ];
-    const holder = await a.acquire();
+    const holderLease = await a.acquire();
     const [heavyWaiter, lightWaiter] = await enqueue(
-      lock,
+      lockName,
       () => b.acquire({ weight: 2 }),
       () => c.acquire(),
     );
     expect(await a.tryAcquire()).toBeNull();
-    await holder.release();
+    await holderLease.release();
     const heavyLease = (await heavyWaiter) as Lease;
     await heavyLease.release();
     expect(((await lightWaiter) as Lease).fence).toBeGreaterThan(heavyLease.fence);
   });
 
   it("each caller's own permit limit applies; resizing to fewer permits affects all callers", async () => {
-    const lock = name();
+    const lockName = name();
     const [twoPermitSemaphore, threePermitSemaphore] = [
-      await openSemaphore(lock, 2),
-      await openSemaphore(lock, 3),
+      await openSemaphore(lockName, 2),
+      await openSemaphore(lockName, 3),
     ];
     const leases = [await twoPermitSemaphore.acquire(), await twoPermitSemaphore.acquire()];
     expect(await twoPermitSemaphore.tryAcquire()).toBeNull();
@@ -154,11 +157,11 @@ export function multipleLocksContract({ locks, name, untilWaiting }: ContractCli
   it("acquireAll acquires all the locks or none, and ignores duplicate names", async () => {
     const [ourClient, otherClient] = [await locks(), await locks()];
     const [a, b, c] = [name(), name(), name()];
-    const holder = await otherClient.acquire(c);
+    const holderLease = await otherClient.acquire(c);
     await expect(ourClient.acquireAll([a, b, c], { waitMs: 0 })).rejects.toMatchObject({ code: "timeout" });
     expect(await otherClient.tryAcquire(a)).not.toBeNull();
     await otherClient.forceRelease(a);
-    await holder.release();
+    await holderLease.release();
     const lease = await ourClient.acquireAll([c, a, b, a]);
     expect(lease.names).toEqual([a, b, c].sort());
     expect(await otherClient.tryAcquire(b)).toBeNull();
@@ -191,7 +194,7 @@ export function multipleLocksContract({ locks, name, untilWaiting }: ContractCli
   it("an aborted acquireAll releases the locks it had already acquired", async () => {
     const [ourClient, otherClient] = [await locks(), await locks()];
     const [a, b] = [name(), name()].sort() as [string, string];
-    const holder = await otherClient.acquire(b);
+    const holderLease = await otherClient.acquire(b);
     const controller = new AbortController();
     const pendingAcquire = ourClient.acquireAll([a, b], { signal: controller.signal });
     pendingAcquire.catch(() => {});
@@ -200,6 +203,6 @@ export function multipleLocksContract({ locks, name, untilWaiting }: ContractCli
     await expect(pendingAcquire).rejects.toBe("enough");
     await untilWaiting(b, 0);
     await (await otherClient.acquire(a, { waitMs: 5000 })).release();
-    expect(await holder.release()).toBe("released");
+    expect(await holderLease.release()).toBe("released");
   });
 }

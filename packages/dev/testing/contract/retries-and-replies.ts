@@ -12,45 +12,45 @@ function withDuplicateRequests(store: Store): Store {
   };
 }
 
-type Acquire = (locks: Locks, lock: string) => Promise<Lease>;
+type AcquireFunction = (locks: Locks, lockName: string) => Promise<Lease>;
 
-const acquireByKind: Record<string, Acquire> = {
-  mutex: (locks, lock) => locks.acquire(lock),
-  reader: (locks, lock) => locks.readWrite(lock).read.acquire(),
-  writer: (locks, lock) => locks.readWrite(lock).write.acquire(),
-  permit: (locks, lock) => locks.semaphore(lock, { permits: 3 }).acquire({ weight: 2 }),
-  "set of names": (locks, lock) => locks.acquireAll([lock, `${lock}-2`]),
+const acquireByKind: Record<string, AcquireFunction> = {
+  mutex: (locks, lockName) => locks.acquire(lockName),
+  reader: (locks, lockName) => locks.readWrite(lockName).read.acquire(),
+  writer: (locks, lockName) => locks.readWrite(lockName).write.acquire(),
+  permit: (locks, lockName) => locks.semaphore(lockName, { permits: 3 }).acquire({ weight: 2 }),
+  "set of names": (locks, lockName) => locks.acquireAll([lockName, `${lockName}-2`]),
 };
 
 export function duplicateRequestsContract({ enqueue, locks, name, store }: ContractClients): void {
   it.each(Object.keys(acquireByKind))(
     "P3 acquiring, extending, and releasing a %s take effect once even if every request is sent twice",
     async (kind) => {
-      const acquire = acquireByKind[kind] as Acquire;
+      const acquire = acquireByKind[kind] as AcquireFunction;
       const [client, observer] = [
         await locks({ store: withDuplicateRequests(await store()) }),
         await locks(),
       ];
-      const lock = name();
-      const idleState = { held: false, used: 0, waiting: 0 };
-      const firstLease = await acquire(client, lock);
-      expect((await observer.inspect(lock)).holders).toHaveLength(1);
+      const lockName = name();
+      const freeLockState = { held: false, used: 0, waiting: 0 };
+      const firstLease = await acquire(client, lockName);
+      expect((await observer.inspect(lockName)).holders).toHaveLength(1);
       expect(await firstLease.extend(20_000)).toBeGreaterThan(15_000);
       expect(await firstLease.release()).toBe("released");
-      expect(await observer.inspect(lock)).toMatchObject(idleState);
+      expect(await observer.inspect(lockName)).toMatchObject(freeLockState);
 
       // To make a reader wait, hold a write lock, because readers don't block each other.
-      const blockingLease = await (acquireByKind[kind === "reader" ? "writer" : kind] as Acquire)(
+      const blockingLease = await (acquireByKind[kind === "reader" ? "writer" : kind] as AcquireFunction)(
         await locks(),
-        lock,
+        lockName,
       );
-      const [pendingAcquire] = await enqueue(lock, () => acquire(client, lock));
+      const [pendingAcquire] = await enqueue(lockName, () => acquire(client, lockName));
       await blockingLease.release();
       const lease = (await pendingAcquire) as Lease;
       expect(blockingLease.fence).toBeGreaterThan(firstLease.fence);
       expect(lease.fence).toBeGreaterThan(blockingLease.fence);
       expect(await lease.release()).toBe("released");
-      expect(await observer.inspect(lock)).toMatchObject(idleState);
+      expect(await observer.inspect(lockName)).toMatchObject(freeLockState);
     },
   );
 }
@@ -105,8 +105,8 @@ export function repliesContract({ store, name }: ContractClients): void {
     ["return { 'OK' }", ["OK"]],
     ["return redis.status_reply('PONG')", "PONG"],
     ["return redis.status_reply('OK')", "OK"],
-  ] satisfies [string, Reply][])("the script `%s` produces the reply %j", async (source, reply) => {
-    expect(await (await store()).run(await createScript(source), [name()], [])).toEqual(reply);
+  ] satisfies [string, Reply][])("the script `%s` produces the reply %j", async (luaSource, reply) => {
+    expect(await (await store()).run(await createScript(luaSource), [name()], [])).toEqual(reply);
   });
 
   it("passes 500 keys and 1,000 arguments in order, and also accepts none", async () => {

@@ -11,7 +11,7 @@ import {
 import { multipleLocksContract, readWriteContract, semaphoreContract } from "./lock-kinds.ts";
 import { mutexContract } from "./mutex.ts";
 import { duplicateRequestsContract, repliesContract } from "./retries-and-replies.ts";
-import { waitingContract, wakeUpContract } from "./waiters-and-notifications.ts";
+import { notificationsContract, waitingContract } from "./waiters-and-notifications.ts";
 
 export type { StoreContract } from "./client-fixtures.ts";
 
@@ -39,7 +39,7 @@ export function storeContract(contract: StoreContract): void {
     if (contract.runsLua ?? true) {
       describe("arguments and replies", () => repliesContract(clients));
       describe("scripts", () => scriptRunContract(clients));
-      describe("wake-ups", () => wakeUpContract(clients));
+      describe("wake-ups", () => notificationsContract(clients));
     }
     locksContract(clients);
     describe("names and inspection", () => namesContract(clients));
@@ -48,10 +48,10 @@ export function storeContract(contract: StoreContract): void {
 
 function scriptRunContract({ store, name }: ContractClients): void {
   /** A script that no server has cached. */
-  const uncachedScript = (source: string) => createScript(`${source} -- ${crypto.randomUUID()}`);
+  const createUncachedScript = (luaSource: string) => createScript(`${luaSource} -- ${crypto.randomUUID()}`);
 
   it("runs a script whether or not the server has it cached", async () => {
-    const script = await uncachedScript("return ARGV[1]");
+    const script = await createUncachedScript("return ARGV[1]");
     const firstStore = await store();
     expect(await firstStore.run(script, [name()], ["a"])).toBe("a");
     expect(await firstStore.run(script, [name()], ["b"])).toBe("b");
@@ -60,7 +60,7 @@ function scriptRunContract({ store, name }: ContractClients): void {
 
   it("returns the right reply to each concurrent call, even before the script is cached", async () => {
     const { run } = await store();
-    const script = await uncachedScript("return { KEYS[1], ARGV[1] }");
+    const script = await createUncachedScript("return { KEYS[1], ARGV[1] }");
     const key = name();
     const values = Array.from({ length: 100 }, (_, i) => `answer-${i}`);
     const replies = await Promise.all(values.map((text) => run(script, [key], [text])));
@@ -69,48 +69,50 @@ function scriptRunContract({ store, name }: ContractClients): void {
 
   it("runs a script atomically when several clients call it concurrently", async () => {
     const key = name();
-    const incrementScript = await uncachedScript(
+    const incrementScript = await createUncachedScript(
       "local n = tonumber(redis.call('GET', KEYS[1]) or '0') redis.call('SET', KEYS[1], n + 1, 'PX', 60000) return n + 1",
     );
     const stores = await Promise.all([store(), store(), store()]);
-    const counts = await Promise.all(
+    const counterValues = await Promise.all(
       stores.flatMap(({ run }) => Array.from({ length: 20 }, () => run(incrementScript, [key], []))),
     );
-    expect(new Set(counts).size).toBe(60);
-    expect(Math.max(...(counts as number[]))).toBe(60);
+    expect(new Set(counterValues).size).toBe(60);
+    expect(Math.max(...(counterValues as number[]))).toBe(60);
   });
 
   it("rejects with code 'kind-mismatch' for a key of the wrong type and 'refused' for other script errors", async () => {
     const { run } = await store();
     const key = name();
     await run(
-      await uncachedScript("redis.call('SADD', KEYS[1], 'a') return redis.call('PEXPIRE', KEYS[1], 60000)"),
+      await createUncachedScript(
+        "redis.call('SADD', KEYS[1], 'a') return redis.call('PEXPIRE', KEYS[1], 60000)",
+      ),
       [key],
       [],
     );
     await expect(
-      run(await uncachedScript("return redis.call('GET', KEYS[1])"), [key], []),
+      run(await createUncachedScript("return redis.call('GET', KEYS[1])"), [key], []),
     ).rejects.toMatchObject({
       code: "kind-mismatch",
     });
     await expect(
-      run(await uncachedScript("return redis.call('NOSUCHCOMMAND')"), [key], []),
+      run(await createUncachedScript("return redis.call('NOSUCHCOMMAND')"), [key], []),
     ).rejects.toMatchObject({
       code: "refused",
     });
-    await expect(run(await uncachedScript("this is not Lua"), [key], [])).rejects.toMatchObject({
+    await expect(run(await createUncachedScript("this is not Lua"), [key], [])).rejects.toMatchObject({
       code: "refused",
     });
   });
 
   it("P10 errors don't reveal keys, arguments, or script source", async () => {
     const { run } = await store();
-    for (const source of [
+    for (const luaSource of [
       "error(ARGV[1])",
       "return redis.call('GET', KEYS[1], ARGV[1])",
       "return redis.error_reply(ARGV[1])",
     ]) {
-      const script = await uncachedScript(`local secretOfTheSource = 1 ${source}`);
+      const script = await createUncachedScript(`local secretOfTheSource = 1 ${luaSource}`);
       const error = await run(script, [`${name()}-secretKey`], ["SecretArgument"]).catch(
         (error: unknown) => error,
       );
@@ -125,26 +127,26 @@ function scriptRunContract({ store, name }: ContractClients): void {
     const { run } = await store();
     const key = name();
     const reason = { any: "reason" };
-    const setScript = await uncachedScript("return redis.call('SET', KEYS[1], '1', 'PX', 60000)");
+    const setScript = await createUncachedScript("return redis.call('SET', KEYS[1], '1', 'PX', 60000)");
     await expect(run(setScript, [key], [], { signal: AbortSignal.abort(reason) })).rejects.toBe(reason);
-    expect(await run(await uncachedScript("return redis.call('GET', KEYS[1])"), [key], [])).toBeNull();
+    expect(await run(await createUncachedScript("return redis.call('GET', KEYS[1])"), [key], [])).toBeNull();
   });
 
   it("rejects with the abort reason if the signal aborts during the call", async () => {
     const { run } = await store();
-    const script = await uncachedScript("return 1");
+    const script = await createUncachedScript("return 1");
     await run(script, [name()], []);
     for (const reason of [1, ["granted"], new Error("enough"), new HoldfastError("lost", "another lease")]) {
       const controller = new AbortController();
-      const pendingRun = run(script, [name()], [], { signal: controller.signal });
+      const pendingReply = run(script, [name()], [], { signal: controller.signal });
       controller.abort(reason);
-      await expect(pendingRun).rejects.toBe(reason);
+      await expect(pendingReply).rejects.toBe(reason);
     }
   });
 
   it("calls onSend and leaves no listeners on the abort signal", async () => {
     const { run } = await store();
-    const script = await uncachedScript("return 1");
+    const script = await createUncachedScript("return 1");
     const { signal } = new AbortController();
     const listeners = watchListeners(signal);
     let sendCount = 0;

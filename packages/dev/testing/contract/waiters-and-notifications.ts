@@ -1,77 +1,77 @@
 import type { Lease } from "@holdfast/sdk";
 import { describe, expect, it, vi } from "vitest";
-import { type ContractClients, createScript, makeKillable, withoutWakeUps } from "./client-fixtures.ts";
+import { type ContractClients, createScript, makeKillable, withoutNotifications } from "./client-fixtures.ts";
 
-const CLAIM_MS = 500;
+const CLAIM_WINDOW_MS = 500;
 
 export function waitingContract(clients: ContractClients): void {
-  describe("with notifications, if the store has them", () => waitingTests(clients, clients.locks));
+  describe("with notifications, if the store has them", () => defineWaitingTests(clients, clients.locks));
   describe("by polling", () =>
-    waitingTests(clients, async (options) =>
-      clients.locks({ ...options, store: withoutWakeUps(options?.store ?? (await clients.store())) }),
+    defineWaitingTests(clients, async (options) =>
+      clients.locks({ ...options, store: withoutNotifications(options?.store ?? (await clients.store())) }),
     ));
 }
 
-function waitingTests(
+function defineWaitingTests(
   { enqueue, name, store, untilWaiting }: ContractClients,
-  locks: ContractClients["locks"],
+  createLockClient: ContractClients["locks"],
 ): void {
   const grantedAt = (lease: Lease) => lease.fence / 1000;
 
   it("P6 waiters get the lock in FIFO order, and tryAcquire returns null while they wait", async () => {
     const lock = name();
-    const holder = await (await locks()).acquire(lock);
+    const holderLease = await (await createLockClient()).acquire(lock);
     const grantOrder: number[] = [];
-    const waitStarters = [0, 1, 2, 3].map((i) => async () => {
-      const lease = await (await locks()).acquire(lock, { waitMs: 20_000 });
+    const acquireCallbacks = [0, 1, 2, 3].map((i) => async () => {
+      const lease = await (await createLockClient()).acquire(lock, { waitMs: 20_000 });
       grantOrder.push(i);
       await lease.release();
     });
-    const pendingAcquires = await enqueue(lock, ...waitStarters);
-    expect(await (await locks()).tryAcquire(lock)).toBeNull();
-    await holder.release();
+    const pendingAcquires = await enqueue(lock, ...acquireCallbacks);
+    expect(await (await createLockClient()).tryAcquire(lock)).toBeNull();
+    await holderLease.release();
     await Promise.all(pendingAcquires);
     expect(grantOrder).toEqual([0, 1, 2, 3]);
   });
 
   it("P7 the next waiter gets the lock after a dead waiter's claim window (claimMs) expires", async () => {
     const lock = name();
-    const holder = await (await locks()).acquire(lock);
+    const holderLease = await (await createLockClient()).acquire(lock);
     const { store: killableStore, die } = makeKillable(await store());
-    const dyingClient = await locks({ store: killableStore });
-    const liveClient = await locks();
+    const dyingClient = await createLockClient({ store: killableStore });
+    const liveClient = await createLockClient();
     const [, nextWaiter] = await enqueue(
       lock,
-      () => dyingClient.acquire(lock, { claimMs: CLAIM_MS, waitMs: 60_000 }),
-      () => liveClient.acquire(lock, { claimMs: CLAIM_MS }),
+      () => dyingClient.acquire(lock, { claimMs: CLAIM_WINDOW_MS, waitMs: 60_000 }),
+      () => liveClient.acquire(lock, { claimMs: CLAIM_WINDOW_MS }),
     );
     await die();
-    await holder.release();
+    await holderLease.release();
     const lease = (await nextWaiter) as Lease;
     const inspection = await liveClient.inspect(lock);
     expect(inspection.lastFence).toBe(lease.fence);
-    expect(grantedAt(lease) - grantedAt(holder)).toBeGreaterThanOrEqual(CLAIM_MS - 1);
+    expect(grantedAt(lease) - grantedAt(holderLease)).toBeGreaterThanOrEqual(CLAIM_WINDOW_MS - 1);
   });
 
   it("P7 a waiter leaves the queue on timeout and on abort", async () => {
     const lock = name();
-    const holder = await (await locks()).acquire(lock);
+    const holderLease = await (await createLockClient()).acquire(lock);
     const controller = new AbortController();
-    const client = await locks();
+    const client = await createLockClient();
     const [abortedAcquire] = await enqueue(lock, () => client.acquire(lock, { signal: controller.signal }));
     controller.abort("enough");
     await expect(abortedAcquire).rejects.toBe("enough");
     await untilWaiting(lock, 0);
     await expect(client.acquire(lock, { waitMs: 600 })).rejects.toMatchObject({ code: "timeout", lock });
     await untilWaiting(lock, 0);
-    expect(await holder.release()).toBe("released");
+    expect(await holderLease.release()).toBe("released");
     expect(await client.tryAcquire(lock)).not.toBeNull();
   });
 
   it("P5 when a lease expires, its holder's signal aborts and the next waiter gets the lock", async () => {
     const lock = name();
-    const expiringLease = await (await locks()).acquire(lock, { ttlMs: 900 });
-    const client = await locks();
+    const expiringLease = await (await createLockClient()).acquire(lock, { ttlMs: 900 });
+    const client = await createLockClient();
     const [nextWaiter] = await enqueue(lock, () => client.acquire(lock));
     const delayMs = grantedAt((await nextWaiter) as Lease) - grantedAt(expiringLease) - 900;
     expect(delayMs).toBeGreaterThanOrEqual(-1);
@@ -83,21 +83,21 @@ function waitingTests(
 
   it("P1 a waiter's lease stays valid after its claim window (claimMs) has passed", async () => {
     const lock = name();
-    const holder = await (await locks()).acquire(lock);
-    const [client, otherClient] = [await locks(), await locks()];
+    const holderLease = await (await createLockClient()).acquire(lock);
+    const [client, otherClient] = [await createLockClient(), await createLockClient()];
     const [pendingAcquire] = await enqueue(lock, () =>
-      client.acquire(lock, { claimMs: CLAIM_MS, ttlMs: 5000 }),
+      client.acquire(lock, { claimMs: CLAIM_WINDOW_MS, ttlMs: 5000 }),
     );
-    await holder.release();
+    await holderLease.release();
     const lease = (await pendingAcquire) as Lease;
-    await new Promise((resolve) => setTimeout(resolve, 2 * CLAIM_MS));
+    await new Promise((resolve) => setTimeout(resolve, 2 * CLAIM_WINDOW_MS));
     expect(lease.remainingMs()).toBeGreaterThan(1000);
     expect(await otherClient.tryAcquire(lock)).toBeNull();
     expect(await lease.release()).toBe("released");
   });
 }
 
-export function wakeUpContract({ store, name }: ContractClients): void {
+export function notificationsContract({ store, name }: ContractClients): void {
   const createPublishScript = () => createScript("return redis.call('PUBLISH', ARGV[1], ARGV[2])");
 
   it("delivers only the subscribed channel's messages, once each and in order", async ({ skip }) => {
@@ -137,10 +137,10 @@ export function wakeUpContract({ store, name }: ContractClients): void {
     const nodeKeys = Array.from({ length: publisher.slotOf ? 50 : 1 }, () => name());
     const countSubscribers = async () => {
       const script = await createPublishScript();
-      const counts = await Promise.all(
+      const subscriberCounts = await Promise.all(
         nodeKeys.map((key) => publisher.run(script, [key], [channel, "anybody?"])),
       );
-      return Math.max(...(counts as number[]));
+      return Math.max(...(subscriberCounts as number[]));
     };
     const unsubscribeController = new AbortController();
     const { closed } = await subscriber.subscribe(channel, () => {}, unsubscribeController.signal);

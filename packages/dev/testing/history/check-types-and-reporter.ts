@@ -8,7 +8,7 @@ export type HistoryCheck = (
   report: ReportViolation,
 ) => void;
 
-export function perLock(
+export function checkEachLock(
   check: (lock: LockHistory, checkOptions: ResolvedCheckOptions, report: ReportViolation) => void,
 ): HistoryCheck {
   return ({ names }, checkOptions, report) => {
@@ -143,8 +143,8 @@ export function formatOps(history: History, ops: readonly Operation[]): string {
   return labels.length > 0 ? `${labels.join(", ")} and ${lastLabel}` : lastLabel;
 }
 
-export function formatTime(at: number): string {
-  return at === Number.POSITIVE_INFINITY ? "forever" : String(Math.round(at * 1000) / 1000);
+export function formatTime(timestamp: number): string {
+  return timestamp === Number.POSITIVE_INFINITY ? "forever" : String(Math.round(timestamp * 1000) / 1000);
 }
 
 export function formatName(name: string): string {

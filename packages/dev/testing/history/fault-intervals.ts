@@ -7,43 +7,45 @@ interface Interval {
 
 /** A set of closed time intervals that may overlap. Each query costs O(log n). */
 export class Intervals {
-  readonly #starts: number[];
+  readonly #startTimes: number[];
   /** The running maximum of the interval ends. */
-  readonly #maxEnds: number[] = [];
+  readonly #runningMaxEndTimes: number[] = [];
 
   constructor(intervals: readonly Interval[]) {
     const sortedIntervals = [...intervals].sort((a, b) => a.at - b.at);
-    this.#starts = sortedIntervals.map(({ at }) => at);
-    let latestEnd = Number.NEGATIVE_INFINITY;
+    this.#startTimes = sortedIntervals.map(({ at }) => at);
+    let latestEndTime = Number.NEGATIVE_INFINITY;
     for (const { until } of sortedIntervals) {
-      latestEnd = Math.max(latestEnd, until);
-      this.#maxEnds.push(latestEnd);
+      latestEndTime = Math.max(latestEndTime, until);
+      this.#runningMaxEndTimes.push(latestEndTime);
     }
   }
 
-  firstTimeBetween(from: number, to: number): number | undefined {
-    if (this.latestEndAt(from) >= from) return from;
-    const nextStart = this.#starts[this.#countStartedBy(from)];
-    return nextStart !== undefined && nextStart <= to ? nextStart : undefined;
+  firstTimeBetween(windowStart: number, windowEnd: number): number | undefined {
+    if (this.latestEndAt(windowStart) >= windowStart) return windowStart;
+    const nextStartTime = this.#startTimes[this.#countStartedBy(windowStart)];
+    return nextStartTime !== undefined && nextStartTime <= windowEnd ? nextStartTime : undefined;
   }
 
-  overlap(from: number, to: number): boolean {
-    return this.firstTimeBetween(from, to) !== undefined;
+  overlap(windowStart: number, windowEnd: number): boolean {
+    return this.firstTimeBetween(windowStart, windowEnd) !== undefined;
   }
 
-  startsBetween(from: number, to: number): boolean {
-    const nextStart =
-      this.#starts[countWhile(this.#starts.length, (i) => (this.#starts[i] as number) < from)];
-    return nextStart !== undefined && nextStart <= to;
+  startsBetween(windowStart: number, windowEnd: number): boolean {
+    const nextStartTime =
+      this.#startTimes[
+        countWhile(this.#startTimes.length, (i) => (this.#startTimes[i] as number) < windowStart)
+      ];
+    return nextStartTime !== undefined && nextStartTime <= windowEnd;
   }
 
   /** The latest end among intervals that started by `timestamp`, or NaN if none did. */
   latestEndAt(timestamp: number): number {
-    return this.#maxEnds[this.#countStartedBy(timestamp) - 1] ?? Number.NaN;
+    return this.#runningMaxEndTimes[this.#countStartedBy(timestamp) - 1] ?? Number.NaN;
   }
 
   #countStartedBy(timestamp: number): number {
-    return countWhile(this.#starts.length, (i) => (this.#starts[i] as number) <= timestamp);
+    return countWhile(this.#startTimes.length, (i) => (this.#startTimes[i] as number) <= timestamp);
   }
 }
 
@@ -58,7 +60,7 @@ export function countWhile(length: number, predicate: (index: number) => boolean
   return low;
 }
 
-interface Caller {
+interface ClientAndLocks {
   readonly client: string;
   readonly names: readonly string[];
 }
@@ -100,49 +102,49 @@ export class FaultIndex {
     this.downtime = intervalsByClient(clientFaults.filter(({ breaks }) => breaks === "client"));
     this.clockStopped = intervalsByClient(clientFaults.filter(({ clockStopped }) => clockStopped));
     this.missingMessages = intervalsByClient(clientFaults.filter(({ breaks }) => breaks === "listening"));
-    const affectingFaults = faults.filter(
+    const disruptiveFaults = faults.filter(
       ({ breaks, client }) => client === undefined || breaks !== "listening",
     );
-    this.affectingClient = intervalsByClient(affectingFaults);
+    this.affectingClient = intervalsByClient(disruptiveFaults);
     this.#defaultAftermathFaults = intervalsByClient(
-      affectingFaults.filter(({ feltMs }) => feltMs === undefined),
+      disruptiveFaults.filter(({ feltMs }) => feltMs === undefined),
     );
     this.#customAftermathFaults = intervalsByClient(
-      affectingFaults.flatMap((fault) => {
+      disruptiveFaults.flatMap((fault) => {
         const { at, until = at, feltMs } = fault;
         return feltMs === undefined ? [] : [{ ...fault, until: until + feltMs }];
       }),
     );
   }
 
-  /** Whether a client or server fault may have affected this client between `from` and `to`. */
-  wasAffected(client: string, from: number, to: number, aftermathMs: number): boolean {
+  /** Whether a client or server fault may have affected this client between `windowStart` and `windowEnd`. */
+  wasAffected(client: string, windowStart: number, windowEnd: number, aftermathMs: number): boolean {
     return (
-      this.#defaultAftermathFaults(client).overlap(from - aftermathMs, to) ||
-      this.#customAftermathFaults(client).overlap(from, to)
+      this.#defaultAftermathFaults(client).overlap(windowStart - aftermathMs, windowEnd) ||
+      this.#customAftermathFaults(client).overlap(windowStart, windowEnd)
     );
   }
 
-  /** Faults between `from` and `to` affecting the client or a server hosting one of its locks. Costs O(n). */
-  during({ client, names }: Caller, from: number, to: number): Fault[] {
+  /** Faults between `windowStart` and `windowEnd` affecting the client or a server hosting one of its locks. Costs O(n). */
+  during({ client, names }: ClientAndLocks, windowStart: number, windowEnd: number): Fault[] {
     return this.all.filter(
       (fault) =>
-        fault.at <= to &&
-        (fault.until ?? fault.at) >= from &&
+        fault.at <= windowEnd &&
+        (fault.until ?? fault.at) >= windowStart &&
         (fault.client ?? client) === client &&
         (fault.names ?? names).some((name) => names.includes(name)),
     );
   }
 
-  /** The start of the first `lengthMs` period after `from` without client or server faults. */
-  faultFreeFrom(client: string, from: number, lengthMs: number): number {
+  /** The start of the first `durationMs` period after `windowStart` without client or server faults. */
+  faultFreeFrom(client: string, windowStart: number, durationMs: number): number {
     const faults = this.affectingClient(client);
-    let faultFreeAt = from;
+    let faultFreeAt = windowStart;
     for (;;) {
-      const at = faults.firstTimeBetween(faultFreeAt, faultFreeAt + lengthMs);
-      if (at === undefined || at === Number.POSITIVE_INFINITY) return faultFreeAt;
+      const nextFaultAt = faults.firstTimeBetween(faultFreeAt, faultFreeAt + durationMs);
+      if (nextFaultAt === undefined || nextFaultAt === Number.POSITIVE_INFINITY) return faultFreeAt;
       // Intervals include their end, so continue just past it.
-      faultFreeAt = faults.latestEndAt(at) + 1e-6;
+      faultFreeAt = faults.latestEndAt(nextFaultAt) + 1e-6;
     }
   }
 }

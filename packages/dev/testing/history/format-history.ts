@@ -19,16 +19,16 @@ export function formatHistory(events: readonly HistoryEvent[], options: FormatOp
   const { from = Number.NEGATIVE_INFINITY, to = Number.POSITIVE_INFINITY } = options;
   const ops = options.ops && new Set(options.ops);
   const clientByOp = new Map<Operation, string>();
-  const lastStateKeyByLock = new Map<string, string>();
+  const lastSignatureByLock = new Map<string, string>();
   const rows: string[][] = [];
 
   for (const event of events) {
     if (event.type === "invoked") clientByOp.set(event.op, event.client);
     if (event.type === "server" && ops) {
-      const stateKey = stateKeyFor(event, ops);
-      const hasStateChanged = lastStateKeyByLock.get(event.name) !== stateKey;
-      lastStateKeyByLock.set(event.name, stateKey);
-      if (!hasStateChanged || stateKey === "" || event.at < from || event.at > to) continue;
+      const stateSignature = serverStateSignature(event, ops);
+      const hasStateChanged = lastSignatureByLock.get(event.name) !== stateSignature;
+      lastSignatureByLock.set(event.name, stateSignature);
+      if (!hasStateChanged || stateSignature === "" || event.at < from || event.at > to) continue;
     } else if (event.at < from || event.at > to || ("op" in event && ops && !ops.has(event.op))) continue;
     const op = "op" in event ? event.op : "";
     const client = event.type === "fault" ? (event.client ?? "server") : (clientByOp.get(op) ?? event.type);
@@ -39,8 +39,8 @@ export function formatHistory(events: readonly HistoryEvent[], options: FormatOp
     rows.reduce((max, row) => Math.max(max, row[column]?.length ?? 0), 0);
   const widths = [columnWidth(0), columnWidth(1), columnWidth(2)] as const;
   return rows
-    .map(([at = "", client = "", op = "", description = ""]) =>
-      `${at.padStart(widths[0])}  ${client.padEnd(widths[1])}  ${op.padEnd(widths[2])}  ${description}`.trimEnd(),
+    .map(([timeText = "", client = "", op = "", description = ""]) =>
+      `${timeText.padStart(widths[0])}  ${client.padEnd(widths[1])}  ${op.padEnd(widths[2])}  ${description}`.trimEnd(),
     )
     .join("\n");
 }
@@ -75,11 +75,11 @@ function describeEvent(event: HistoryEvent): string {
     case "withdrawn":
       return `its request for ${formatName(event.name)} is canceled on the server`;
     case "effect": {
-      const fence = event.fence === undefined ? "" : ` with #${event.fence}`;
-      return `writes to ${formatName(event.name)}${fence}: ${event.accepted ? "accepted" : "rejected"}`;
+      const fenceText = event.fence === undefined ? "" : ` with #${event.fence}`;
+      return `writes to ${formatName(event.name)}${fenceText}: ${event.accepted ? "accepted" : "rejected"}`;
     }
     case "server":
-      return describeState(event);
+      return describeServerState(event);
     case "fault":
       return describeFault(event);
     case "quiet":
@@ -91,7 +91,7 @@ function describeEvent(event: HistoryEvent): string {
   }
 }
 
-function describeState({ name, holders, queue, at }: ServerState): string {
+function describeServerState({ name, holders, queue, at }: ServerState): string {
   const holderTexts = holders.map(({ op, fence, until }) => {
     const expiryText = until > at ? `until ${formatTime(until)}` : "expired";
     return `${op}${fence === undefined ? "" : ` #${fence}`} ${expiryText}`;
@@ -105,7 +105,7 @@ function describeFault({ at, until, what, breaks }: Fault): string {
   return `!! ${what}${untilText}${breaks === "nothing" ? "" : ` (breaks ${breaks})`}`;
 }
 
-function stateKeyFor({ holders, queue }: ServerState, ops: ReadonlySet<Operation>): string {
+function serverStateSignature({ holders, queue }: ServerState, ops: ReadonlySet<Operation>): string {
   const holderTexts = holders.filter(({ op }) => ops.has(op)).map(({ op, until }) => `${op} ${until}`);
   const waiterTexts = queue.flatMap(({ op }, position) => (ops.has(op) ? [`${op} ${position}`] : []));
   return [...holderTexts, ...waiterTexts].join();

@@ -11,9 +11,9 @@ import type {
 import { countWhile, FaultIndex } from "./fault-intervals.ts";
 import {
   clampWeight,
-  createRecord,
+  createOperationRecord,
   findFence,
-  type Indexed,
+  type IndexedEvent,
   type OperationRecord,
 } from "./operation-record.ts";
 import { readServerHolds, type ServerHolds } from "./server-hold-periods.ts";
@@ -67,78 +67,85 @@ export function readHistory(events: readonly HistoryEvent[], toleranceMs: number
         continue;
       case "invoked": {
         if (operations.has(event.op)) continue;
-        const record = createRecord({ ...event, index });
-        operations.set(event.op, record);
-        for (const name of record.names) getLockHistory(name).asked.push(record);
+        const opRecord = createOperationRecord({ ...event, index });
+        operations.set(event.op, opRecord);
+        for (const name of opRecord.names) getLockHistory(name).asked.push(opRecord);
         continue;
       }
     }
-    const record = operations.get(event.op);
-    if (!record) continue;
-    if (event.type === "granted" && !record.granted)
-      for (const name of record.names) getLockHistory(name).granted.push(record);
-    recordEvent(record, { ...event, index }, toleranceMs);
+    const opRecord = operations.get(event.op);
+    if (!opRecord) continue;
+    if (event.type === "granted" && !opRecord.granted)
+      for (const name of opRecord.names) getLockHistory(name).granted.push(opRecord);
+    applyEvent(opRecord, { ...event, index }, toleranceMs);
   }
   return history;
 }
 
-type RecordableEvent = Exclude<Extract<HistoryEvent, { op: Operation }>, { type: "invoked" | "withdrawn" }>;
+type OperationProgressEvent = Exclude<
+  Extract<HistoryEvent, { op: Operation }>,
+  { type: "invoked" | "withdrawn" }
+>;
 
 /** For one-time events, keeps only the first; a check reports duplicates. */
-function recordEvent(record: OperationRecord, event: Indexed<RecordableEvent>, toleranceMs: number): void {
-  const { trustedPeriod, conversions } = record;
+function applyEvent(
+  opRecord: OperationRecord,
+  event: IndexedEvent<OperationProgressEvent>,
+  toleranceMs: number,
+): void {
+  const { trustedPeriod, conversions } = opRecord;
   switch (event.type) {
     case "queued":
-      record.queued ??= event;
+      opRecord.queued ??= event;
       break;
     case "granted":
-      if (record.granted) break;
-      record.granted = event;
-      record.trustedPeriod = { from: event.at, to: Math.max(event.until, event.at), end: "until" };
+      if (opRecord.granted) break;
+      opRecord.granted = event;
+      opRecord.trustedPeriod = { from: event.at, to: Math.max(event.until, event.at), end: "until" };
       break;
     case "failed":
     case "unknown":
       // A failure after the grant shows up as a `lost` or `released` event.
-      if (!record.granted) record.ended ??= event;
+      if (!opRecord.granted) opRecord.ended ??= event;
       break;
     case "extending":
-      record.extending.push(event);
+      opRecord.extending.push(event);
       break;
     case "converting":
       conversions.push({ asked: event, weight: clampWeight(event.weight) });
       break;
     case "converted":
     case "refused": {
-      const latestConversion = conversions.at(-1);
-      if (!latestConversion || latestConversion.converted || latestConversion.refused) break;
-      if (event.type === "converted") latestConversion.converted = event;
-      else latestConversion.refused = event;
+      const latestWeightChange = conversions.at(-1);
+      if (!latestWeightChange || latestWeightChange.converted || latestWeightChange.refused) break;
+      if (event.type === "converted") latestWeightChange.converted = event;
+      else latestWeightChange.refused = event;
       break;
     }
     case "extended":
       if (!trustedPeriod) break;
       // A lease that has ended can't be extended. The holder must detect the loss.
       if (trustedPeriod.end !== "until" || event.at >= trustedPeriod.to + toleranceMs)
-        record.lateExtension ??= event;
+        opRecord.lateExtension ??= event;
       else trustedPeriod.to = Math.max(event.until, event.at);
       break;
     case "observed":
-      record.observed.push(event);
+      opRecord.observed.push(event);
       break;
     case "handed":
-      record.handed ??= event;
-      endTrustedPeriod(record, event);
+      opRecord.handed ??= event;
+      endTrustedPeriod(opRecord, event);
       break;
     case "lost":
-      record.lost ??= event;
-      endTrustedPeriod(record, event);
+      opRecord.lost ??= event;
+      endTrustedPeriod(opRecord, event);
       break;
     case "releasing":
-      record.releasing ??= event;
-      endTrustedPeriod(record, event);
+      opRecord.releasing ??= event;
+      endTrustedPeriod(opRecord, event);
       break;
     case "released":
-      record.released ??= event;
+      opRecord.released ??= event;
       break;
   }
 }
@@ -154,21 +161,21 @@ function endTrustedPeriod({ trustedPeriod }: OperationRecord, { type, at }: Hand
  * exempt when the server loses it or the server's clock jumps. If that happens while the grant is in flight, the whole
  * lease is exempt.
  */
-export function exclusionExemptFrom(lock: LockHistory, record: OperationRecord): number {
-  const { trustedPeriod } = record;
+export function exclusionExemptFrom(lock: LockHistory, opRecord: OperationRecord): number {
+  const { trustedPeriod } = opRecord;
   const lostAt =
     trustedPeriod &&
-    lock.history.faults.exclusion.firstTimeBetween(grantedAt(lock, record), trustedPeriod.to);
+    lock.history.faults.exclusion.firstTimeBetween(grantedAt(lock, opRecord), trustedPeriod.to);
   return lostAt ?? Number.POSITIVE_INFINITY;
 }
 
 /** When the server granted the lock, or the earliest time at which it may have. */
-function grantedAt(lock: LockHistory, record: OperationRecord): number {
-  const fence = findFence(record, lock.name);
-  const hold = lock.serverHolds
-    .of(record.op)
+function grantedAt(lock: LockHistory, opRecord: OperationRecord): number {
+  const fence = findFence(opRecord, lock.name);
+  const serverHold = lock.serverHolds
+    .of(opRecord.op)
     .find((candidate) => fence === undefined || candidate.fence === fence);
-  return hold?.from ?? record.invoked.at;
+  return serverHold?.from ?? opRecord.invoked.at;
 }
 
 export class LockHistory {

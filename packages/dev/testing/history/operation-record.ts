@@ -17,33 +17,33 @@ import type {
 type AcquireRequest = Pick<Invoked, "op" | "client" | "names" | "capacity" | "weight" | "fair" | "waits">;
 
 /** An event with its history index, since events can share a timestamp. */
-export type Indexed<Event = { readonly at: number }> = Event & { readonly index: number };
+export type IndexedEvent<Event = { readonly at: number }> = Event & { readonly index: number };
 
 /** A holder's request to change its weight, and the response, if any. */
-export interface Conversion {
-  readonly asked: Indexed<Converting>;
+export interface WeightChange {
+  readonly asked: IndexedEvent<Converting>;
   readonly weight: number;
-  converted?: Indexed<Converted>;
-  refused?: Indexed<Refused>;
+  converted?: IndexedEvent<Converted>;
+  refused?: IndexedEvent<Refused>;
 }
 
 /** What an operation's client did and learned. Keeps the first event of each kind. */
 export interface OperationRecord extends Required<AcquireRequest> {
-  readonly invoked: Indexed<Invoked>;
+  readonly invoked: IndexedEvent<Invoked>;
   readonly exclusive: boolean;
-  queued?: Indexed;
-  granted?: Indexed<Granted>;
-  ended?: Indexed<Ended>;
-  handed?: Indexed<Handed>;
-  lost?: Indexed;
-  releasing?: Indexed<Releasing>;
-  released?: Indexed<Released>;
+  queued?: IndexedEvent;
+  granted?: IndexedEvent<Granted>;
+  ended?: IndexedEvent<Ended>;
+  handed?: IndexedEvent<Handed>;
+  lost?: IndexedEvent;
+  releasing?: IndexedEvent<Releasing>;
+  released?: IndexedEvent<Released>;
   readonly extending: Extending[];
-  readonly conversions: Conversion[];
+  readonly conversions: WeightChange[];
   readonly observed: Observed[];
   /** The first extension after the lease had ended. */
   lateExtension?: Extended;
-  trustedPeriod?: TrustedPeriod;
+  trustedPeriod?: LeaseValidityPeriod;
 }
 
 /** Represents unlimited capacity. It must be finite because weights are added and subtracted. */
@@ -53,7 +53,7 @@ export function clampWeight(weight: number): number {
   return Math.min(weight, UNBOUNDED_CAPACITY);
 }
 
-export function createRecord(invoked: Indexed<Invoked>): OperationRecord {
+export function createOperationRecord(invoked: IndexedEvent<Invoked>): OperationRecord {
   const { op, client, names, fair = true, waits = true } = invoked;
   const [capacity, weight] = [clampWeight(invoked.capacity), clampWeight(invoked.weight)];
   const exclusive = weight >= capacity;
@@ -61,8 +61,8 @@ export function createRecord(invoked: Indexed<Invoked>): OperationRecord {
   return { ...request, invoked, exclusive, extending: [], conversions: [], observed: [] };
 }
 
-export function findFence(record: OperationRecord, name: string): number | undefined {
-  return fenceFromEvent(record, name, record.granted);
+export function findFence(opRecord: OperationRecord, name: string): number | undefined {
+  return fenceFromEvent(opRecord, name, opRecord.granted);
 }
 
 function fenceFromEvent(
@@ -73,7 +73,7 @@ function fenceFromEvent(
   return grantEvent?.fences[names.length === 1 ? 0 : names.indexOf(name)];
 }
 
-export interface FencingToken extends Indexed {
+export interface FencingToken extends IndexedEvent {
   readonly op: Operation;
   readonly fence: number;
   /** The index of the earliest request that could have produced this token. */
@@ -81,18 +81,18 @@ export interface FencingToken extends Indexed {
   readonly weight: number;
 }
 
-export function listFences(record: OperationRecord, name: string): FencingToken[] {
-  const grant = { asked: record.invoked, converted: record.granted, weight: record.weight };
+export function listFences(opRecord: OperationRecord, name: string): FencingToken[] {
+  const grant = { asked: opRecord.invoked, converted: opRecord.granted, weight: opRecord.weight };
   // A conversion that got no response may still have run. A later conversion to the same weight then receives the token
   // that the first one produced, so remember the first request for each weight.
-  const firstRequestByWeight = new Map<number, number>();
-  return [grant, ...record.conversions].flatMap(({ asked, converted: grantEvent, weight }) => {
-    const requestIndex = firstRequestByWeight.get(weight) ?? asked.index;
-    if (grantEvent) firstRequestByWeight.clear();
-    else firstRequestByWeight.set(weight, requestIndex);
-    const fence = fenceFromEvent(record, name, grantEvent);
+  const firstRequestIndexByWeight = new Map<number, number>();
+  return [grant, ...opRecord.conversions].flatMap(({ asked, converted: grantEvent, weight }) => {
+    const requestIndex = firstRequestIndexByWeight.get(weight) ?? asked.index;
+    if (grantEvent) firstRequestIndexByWeight.clear();
+    else firstRequestIndexByWeight.set(weight, requestIndex);
+    const fence = fenceFromEvent(opRecord, name, grantEvent);
     if (!grantEvent || fence === undefined) return [];
-    return [{ op: record.op, fence, at: grantEvent.at, index: grantEvent.index, requestIndex, weight }];
+    return [{ op: opRecord.op, fence, at: grantEvent.at, index: grantEvent.index, requestIndex, weight }];
   });
 }
 
@@ -100,7 +100,7 @@ export function listFences(record: OperationRecord, name: string): FencingToken[
  * The period when a holder could rely on its lease: from learning of the grant until it released the lease, transferred
  * it, detected its loss, or reached its expiration.
  */
-interface TrustedPeriod {
+interface LeaseValidityPeriod {
   readonly from: number;
   to: number;
   end: "until" | "handed" | "lost" | "releasing";

@@ -34,34 +34,34 @@ export interface ServerHolds {
 
 const NO_HOLDS: readonly ServerHold[] = [];
 
-export function readServerHolds(states: readonly ServerState[]): ServerHolds {
+export function readServerHolds(serverStates: readonly ServerState[]): ServerHolds {
   const all: ServerHold[] = [];
   const holdsByOperation = new Map<Operation, ServerHold[]>();
   let previousHolds: readonly ServerHold[] = [];
   let previousQueue: ServerState["queue"] = [];
 
-  for (const state of states) {
-    const { at, holders } = state;
+  for (const serverState of serverStates) {
+    const { at, holders } = serverState;
     const currentHolds: ServerHold[] = [];
-    let position = 0;
+    let holdIndex = 0;
     for (const holder of holders) {
-      position = findPosition(holder, previousHolds, position);
-      let hold = previousHolds[position];
-      if (!hold || (at > hold.to && holder.until > at)) hold = startHold(holder, state);
+      holdIndex = findHoldIndex(holder, previousHolds, holdIndex);
+      let hold = previousHolds[holdIndex];
+      if (!hold || (at > hold.to && holder.until > at)) hold = startHold(holder, serverState);
       // Update the end time only if the period hasn't ended yet, because the server still lists an expired holder until
       // the next request. If a forward clock jump moved the expiration into the past, end the period now.
       else if (at <= hold.to) hold.to = Math.max(holder.until, at);
-      hold.lastState = state;
+      hold.lastState = serverState;
       currentHolds.push(hold);
-      position++;
+      holdIndex++;
     }
     for (const hold of previousHolds) {
-      if (hold.lastState === state || hold.to <= at) continue;
+      if (hold.lastState === serverState || hold.to <= at) continue;
       hold.to = at;
       hold.removedAt = at;
     }
     previousHolds = currentHolds;
-    previousQueue = state.queue;
+    previousQueue = serverState.queue;
   }
   return {
     all,
@@ -69,11 +69,11 @@ export function readServerHolds(states: readonly ServerState[]): ServerHolds {
     countEndedBetween: (from, until) => all.filter(({ to }) => to >= from && to <= until).length,
   };
 
-  function startHold(holder: ServerHolder, state: ServerState): ServerHold {
+  function startHold(holder: ServerHolder, serverState: ServerState): ServerHold {
     const { op, attempt, fence, until } = holder;
     const weight = clampWeight(holder.weight);
     const previousHold = previousHolds.find(
-      (candidate) => candidate.op === op && candidate.attempt === attempt && candidate.to > state.at,
+      (candidate) => candidate.op === op && candidate.attempt === attempt && candidate.to > serverState.at,
     );
     const fromQueue = previousQueue.some((waiter) => waiter.op === op && waiter.attempt === attempt);
     const hold: ServerHold = {
@@ -82,13 +82,13 @@ export function readServerHolds(states: readonly ServerState[]): ServerHolds {
       fence,
       weight,
       previousHold,
-      from: state.at,
+      from: serverState.at,
       initialExpiry: until,
       to: until,
       removedAt: undefined,
       fromQueue,
-      firstState: state,
-      lastState: state,
+      firstState: serverState,
+      lastState: serverState,
     };
     all.push(hold);
     const operationHolds = holdsByOperation.get(op);
@@ -102,16 +102,16 @@ export function readServerHolds(states: readonly ServerState[]): ServerHolds {
  * Returns the holder's index in `previousHolds`, or `previousHolds.length` if it's new. The order rarely changes, so
  * the search starts at `startIndex`.
  */
-function findPosition(
+function findHoldIndex(
   { op, attempt, fence, weight }: ServerHolder,
   previousHolds: readonly ServerHold[],
   startIndex: number,
 ): number {
   for (let i = 0; i < previousHolds.length; i++) {
-    const position = (startIndex + i) % previousHolds.length;
-    const hold = previousHolds[position] as ServerHold;
+    const holdIndex = (startIndex + i) % previousHolds.length;
+    const hold = previousHolds[holdIndex] as ServerHold;
     const isSameAttempt = hold.op === op && hold.attempt === attempt && hold.fence === fence;
-    if (isSameAttempt && hold.weight === clampWeight(weight)) return position;
+    if (isSameAttempt && hold.weight === clampWeight(weight)) return holdIndex;
   }
   return previousHolds.length;
 }

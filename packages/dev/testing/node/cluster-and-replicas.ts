@@ -86,9 +86,9 @@ async function formCluster(servers: readonly RedisServer[], busPorts: readonly n
   for (const [i, { port }] of otherServers.entries())
     await exchange(firstServer.port, `CLUSTER MEET 127.0.0.1 ${port} ${busPorts[i + 1]}\r\n`);
 
-  const isFormed = async () =>
+  const isClusterFormed = async () =>
     (await Promise.all(servers.map((server) => seesWholeCluster(server, servers.length)))).every(Boolean);
-  await waitUntil(isFormed, "the servers did not form a cluster");
+  await waitUntil(isClusterFormed, "the servers did not form a cluster");
 }
 
 async function waitUntil(condition: () => Promise<boolean>, timeoutMessage: string): Promise<void> {

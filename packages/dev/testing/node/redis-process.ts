@@ -84,9 +84,9 @@ export async function spawnRedis(options: RedisProcessOptions): Promise<ChildPro
 export async function killProcess(child: ChildProcess, signal: NodeJS.Signals): Promise<void> {
   if (hasExited(child) || child.pid === undefined) return;
   child.ref();
-  const exited = once(child, "exit");
+  const exitPromise = once(child, "exit");
   child.kill(signal);
-  await exited;
+  await exitPromise;
 }
 
 export function hasExited(child: ChildProcess): boolean {
@@ -170,20 +170,20 @@ if [ -n "$pid" ]; then kill -KILL "$pid" 2>/dev/null; fi
 rm -rf -- "$1"`;
 
 export function startReaper(folder: string): Reaper {
-  const shell = spawn("/bin/sh", ["-c", REAPER_SCRIPT, "reaper", folder], {
+  const reaperProcess = spawn("/bin/sh", ["-c", REAPER_SCRIPT, "reaper", folder], {
     stdio: ["pipe", "ignore", "ignore"],
     cwd: "/",
     // Use a separate session so Ctrl-C doesn't kill the reaper too.
     detached: true,
   });
-  shell.unref();
-  const pipe = shell.stdin as typeof shell.stdin & { unref?(): void };
-  pipe.unref?.();
+  reaperProcess.unref();
+  const pidPipe = reaperProcess.stdin as typeof reaperProcess.stdin & { unref?(): void };
+  pidPipe.unref?.();
   // The test run must not fail if the reaper was killed.
-  pipe.on("error", () => {});
-  shell.on("error", () => {});
+  pidPipe.on("error", () => {});
+  reaperProcess.on("error", () => {});
   return {
-    watch: (pid) => void pipe.write(`${pid ?? ""}\n`),
-    dismiss: () => void shell.kill("SIGKILL"),
+    watch: (pid) => void pidPipe.write(`${pid ?? ""}\n`),
+    dismiss: () => void reaperProcess.kill("SIGKILL"),
   };
 }

@@ -12,7 +12,7 @@ import {
   startReaper,
 } from "./redis-process.ts";
 
-const PORT_ATTEMPTS = 5;
+const MAX_PORT_ATTEMPTS = 5;
 
 /** Signals that don't terminate a Redis server. */
 const NONFATAL_SIGNALS: ReadonlySet<NodeJS.Signals> = new Set([
@@ -133,16 +133,18 @@ async function startOnPort(
       return [await spawnOnPort(port), port];
     } catch (error) {
       const canRetry =
-        requestedPort === undefined && error instanceof RedisStartError && attempt < PORT_ATTEMPTS;
+        requestedPort === undefined && error instanceof RedisStartError && attempt < MAX_PORT_ATTEMPTS;
       if (!canRetry) throw error;
     }
   }
 }
 
 export async function startServers(options: readonly RedisServerOptions[]): Promise<RedisServer[]> {
-  const outcomes = await Promise.allSettled(options.map(startRedisServer));
-  const failedStart = outcomes.find((outcome) => outcome.status === "rejected");
-  const servers = outcomes.flatMap((outcome) => (outcome.status === "fulfilled" ? [outcome.value] : []));
+  const startResults = await Promise.allSettled(options.map(startRedisServer));
+  const failedStart = startResults.find((startResult) => startResult.status === "rejected");
+  const servers = startResults.flatMap((startResult) =>
+    startResult.status === "fulfilled" ? [startResult.value] : [],
+  );
   if (!failedStart) return servers;
   await stopServers(servers);
   throw failedStart.reason;

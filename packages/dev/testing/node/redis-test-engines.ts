@@ -32,7 +32,7 @@ const redisEngine: TestEngine = {
   },
 };
 
-let hasWarnedMissing = false;
+let warnedRedisMissing = false;
 
 /**
  * Returns `redis-server` as an engine. If it isn't installed, logs a warning and returns `null`.
@@ -43,8 +43,8 @@ export function realRedis(): TestEngine | null {
   if (redisServerPath() !== null) return redisEngine;
   const message = "redis-server is not installed: tests that need a real redis-server";
   if (isCi()) throw new Error(`${message} cannot run`);
-  if (!hasWarnedMissing) console.warn(`NOT RUN: ${message} (npm test explains how to install it)`);
-  hasWarnedMissing = true;
+  if (!warnedRedisMissing) console.warn(`NOT RUN: ${message} (npm test explains how to install it)`);
+  warnedRedisMissing = true;
   return null;
 }
 

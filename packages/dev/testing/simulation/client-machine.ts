@@ -53,27 +53,28 @@ export function createMachine(
   stands = false,
 ): Machine {
   const rate = 1 + random.between(-maxDrift, maxDrift);
-  const startMs = random.between(0, 1e6) + (stands ? EPOCH_MS : 0);
+  const initialClockTime = random.between(0, 1e6) + (stands ? EPOCH_MS : 0);
   let wallOffsetMs = EPOCH_MS + random.between(-1e5, 1e5);
-  let totalStoppedMs = 0;
+  let clockStoppedDurationMs = 0;
   let state: Machine["state"] = "running";
   let thawEvent: Planned | undefined;
   let clockStoppedAt: number | undefined;
   let deferredCallbacks: { what: () => void; isTimer: boolean }[] = [];
   const timers = new Map<number, Timer>();
-  let lastHandle = 0;
-  let resolveBlock: (() => void) | undefined;
+  let lastTimerHandle = 0;
+  let resolveBlockPromise: (() => void) | undefined;
 
-  const monotonicNow = () => startMs + ((clockStoppedAt ?? time.nowMs) - totalStoppedMs) * rate;
+  const monotonicNow = () =>
+    initialClockTime + ((clockStoppedAt ?? time.nowMs) - clockStoppedDurationMs) * rate;
   /** The true time at which the monotonic clock shows `dueMs`. */
-  const toTrueTime = (dueMs: number) => (dueMs - startMs) / rate + totalStoppedMs;
-  let workerClockMs = monotonicNow();
-  const now = () => (stands ? Math.floor(workerClockMs) : monotonicNow());
+  const toTrueTime = (dueMs: number) => (dueMs - initialClockTime) / rate + clockStoppedDurationMs;
+  let workerClockTime = monotonicNow();
+  const now = () => (stands ? Math.floor(workerClockTime) : monotonicNow());
 
   /** Advances a Worker's clock as far as its timers allow. */
   function advanceWorkerClock(): void {
     const dueMs = Math.min(monotonicNow(), ...[...timers.values()].map((timer) => timer.dueMs));
-    workerClockMs = Math.max(workerClockMs, dueMs);
+    workerClockTime = Math.max(workerClockTime, dueMs);
   }
 
   function deliver(what: () => void, isTimer = false): void {
@@ -94,10 +95,10 @@ export function createMachine(
     const onDue = (): void =>
       deliver(() => {
         if (!timers.has(handle)) return;
-        const nextHandle = stands ? findEarliestTimer() : handle;
-        const timer = timers.get(nextHandle) as Timer;
-        timers.delete(nextHandle);
-        if (nextHandle !== handle) {
+        const nextTimerHandle = stands ? findEarliestTimer() : handle;
+        const timer = timers.get(nextTimerHandle) as Timer;
+        timers.delete(nextTimerHandle);
+        if (nextTimerHandle !== handle) {
           timer.scheduledEvent.cancel();
           timers.set(handle, { dueMs, callback, scheduledEvent: time.at(time.nowMs, onDue) });
         }
@@ -126,14 +127,14 @@ export function createMachine(
     thawEvent?.cancel();
     state = "running";
     if (clockStoppedAt !== undefined) {
-      totalStoppedMs += time.nowMs - clockStoppedAt;
+      clockStoppedDurationMs += time.nowMs - clockStoppedAt;
       clockStoppedAt = undefined;
       for (const [handle, timer] of timers)
         timers.set(handle, scheduleTimer(handle, timer.dueMs, timer.callback));
     }
     time.entered();
-    resolveBlock?.();
-    resolveBlock = undefined;
+    resolveBlockPromise?.();
+    resolveBlockPromise = undefined;
     // Platforms run overdue timers and received messages in either order, each callback as its own task.
     const runsTimersFirst = random.chance(0.5) || stands;
     deferredCallbacks.sort(
@@ -147,7 +148,7 @@ export function createMachine(
     now,
     wall: () => (stands ? now() : Math.floor(wallOffsetMs + time.nowMs * rate)),
     setTimeout(callback, ms) {
-      const handle = ++lastHandle;
+      const handle = ++lastTimerHandle;
       timers.set(handle, scheduleTimer(handle, now() + Math.max(ms, 0), callback));
       return handle;
     },
@@ -174,7 +175,7 @@ export function createMachine(
       if (state !== "running") return Promise.resolve();
       freeze(ms, false);
       return new Promise((resolve) => {
-        resolveBlock = resolve;
+        resolveBlockPromise = resolve;
       });
     },
     thaw,

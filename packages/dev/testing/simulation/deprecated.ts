@@ -1,11 +1,11 @@
 import { buildResponse, errorBody, type Reply } from "../../gateway/encode-reply.ts";
 import type { CommandTable } from "../../gateway/engine/command-table.ts";
 import type { CommandArgument } from "../../gateway/engine/redis-connection.ts";
-import { readCommands, readTarget } from "../../gateway/http/parse-request.ts";
+import { parseRequestUrl, readCommands } from "../../gateway/http/parse-request.ts";
 import { RequestProblem } from "../../gateway/http/request-problem.ts";
-import { KeyLocking, sha1 } from "../../gateway/scripts/emulate-key-locking.ts";
+import { KeyLockingEmulator, sha1 } from "../../gateway/scripts/emulate-key-locking.ts";
 import type { FindScriptFault } from "../../gateway/scripts/fault-injector.ts";
-import { readOutcome, wrapWithFaults } from "../../gateway/scripts/lua-fault-wrapper.ts";
+import { unwrapScriptReply, wrapWithFaults } from "../../gateway/scripts/lua-fault-wrapper.ts";
 import type { BufferedRequest } from "../buffer-fetch-request.ts";
 
 interface HttpResponse {
@@ -47,10 +47,13 @@ export function createCarryOut({
   execute,
   send,
 }: CarryOutDependencies) {
-  const keyLocking = new KeyLocking(table, true, { strictKeyLocking: false });
+  const keyLocking = new KeyLockingEmulator(table, true, { strictKeyLocking: false });
   const scriptSources = new Map<string, CommandArgument>();
 
-  function runCommand(command: Parameters<KeyLocking["prepare"]>[0], findFault: FindScriptFault): Reply {
+  function runCommand(
+    command: Parameters<KeyLockingEmulator["prepare"]>[0],
+    findFault: FindScriptFault,
+  ): Reply {
     const args = command.args.map(String);
     const preparedCommand = keyLocking.prepare(command);
     if (preparedCommand.source !== undefined)
@@ -64,7 +67,7 @@ export function createCarryOut({
       ["EVAL", wrapWithFaults(source, fault, true), ...preparedCommand.args.slice(2)],
       args,
       (reply) => {
-        const decodedReply = readOutcome(reply);
+        const decodedReply = unwrapScriptReply(reply);
         fault.ended(decodedReply?.outcome);
         return decodedReply ? decodedReply.reply : reply;
       },
@@ -77,8 +80,8 @@ export function createCarryOut({
       afterCalls === undefined ? undefined : () => ({ afterCalls, refusesPublish: false, ended() {} }),
     );
     try {
-      const target = readTarget(url.replace(/^\w+:\/\/[^/?#]+/, ""));
-      const { kind, commands } = readCommands(target, method === "GET" ? undefined : body);
+      const requestTarget = parseRequestUrl(url.replace(/^\w+:\/\/[^/?#]+/, ""));
+      const { kind, commands } = readCommands(requestTarget, method === "GET" ? undefined : body);
       const replies = commands.map((command) => runCommand(command, findFault));
       const encoding = new Headers(resend.headers).get("upstash-encoding") === "base64" ? "base64" : "utf8";
       const response = buildResponse(kind, replies, { resp2: false, encoding });

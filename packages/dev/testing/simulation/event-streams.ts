@@ -56,15 +56,15 @@ interface NetworkLink {
   oneWayMs(): number;
 }
 
-const MAX_REPEAT_DELAY_MS = 3000;
+const MAX_DUPLICATE_DELAY_MS = 3000;
 /** How long the server takes to detect a client disconnect. */
 const DISCONNECT_DETECTION_MS = 30;
 
-export function createStreams(context: NetworkContext, link: NetworkLink): EventStreams {
-  const { client, link: linkName, machine, server, time, random, injector } = context;
+export function createStreams(networkContext: NetworkContext, link: NetworkLink): EventStreams {
+  const { client, link: linkName, machine, server, time, random, injector } = networkContext;
   const streams = new Set<Omit<EventStreams, "open">>();
   let wakeUpCount = 0;
-  let unnoticedDisconnects = 0;
+  let unnoticedDisconnectCount = 0;
 
   function open(channel: string, signal: AbortSignal | null): Promise<Response> {
     return new Promise((resolve, reject) => {
@@ -75,10 +75,10 @@ export function createStreams(context: NetworkContext, link: NetworkLink): Event
        * The arrival time of the most recently sent data. Data sent later can't arrive earlier, because a connection
        * preserves order.
        */
-      let lastArrivalMs = 0;
-      const deliverAfter = (afterMs: number, callback: () => void) => {
-        lastArrivalMs = Math.max(lastArrivalMs, time.nowMs + afterMs);
-        time.at(lastArrivalMs, () => {
+      let lastArrivalTime = 0;
+      const deliverAfter = (delayMs: number, callback: () => void) => {
+        lastArrivalTime = Math.max(lastArrivalTime, time.nowMs + delayMs);
+        time.at(lastArrivalTime, () => {
           if (link.reachable() && !isStalled) machine.deliver(callback);
         });
       };
@@ -100,12 +100,12 @@ export function createStreams(context: NetworkContext, link: NetworkLink): Event
           // An unreachable client does not notice that the connection ended.
           if (
             !link.reachable() &&
-            injector.inject("stall-stream", `${linkName}#${++unnoticedDisconnects}`, client)
+            injector.inject("stall-stream", `${linkName}#${++unnoticedDisconnectCount}`, client)
           )
             isStalled = true;
           else {
-            lastArrivalMs = Math.max(lastArrivalMs, time.nowMs);
-            time.at(lastArrivalMs, () => machine.deliver(() => endStream(new TypeError("terminated"))));
+            lastArrivalTime = Math.max(lastArrivalTime, time.nowMs);
+            time.at(lastArrivalTime, () => machine.deliver(() => endStream(new TypeError("terminated"))));
           }
         },
         stall: () => {
@@ -142,17 +142,17 @@ export function createStreams(context: NetworkContext, link: NetworkLink): Event
   function deliverWakeUp(
     data: string,
     writeLine: (data: string) => void,
-    deliverAfter: (afterMs: number, callback: () => void) => void,
+    deliverAfter: (delayMs: number, callback: () => void) => void,
   ): void {
-    const id = `${linkName}#${++wakeUpCount}`;
-    const [lossRoll, repeatRoll] = [random.between(0, 1), random.between(0, 1)];
-    const repeatDelayMs = random.magnitude(1, MAX_REPEAT_DELAY_MS);
+    const faultId = `${linkName}#${++wakeUpCount}`;
+    const [lossRoll, duplicateRoll] = [random.between(0, 1), random.between(0, 1)];
+    const duplicateDelayMs = random.magnitude(1, MAX_DUPLICATE_DELAY_MS);
     const latencyMs = link.oneWayMs();
     const isWakeUpLost =
-      lossRoll < injector.rate("lose-wake-up") && injector.inject("lose-wake-up", id, client);
+      lossRoll < injector.rate("lose-wake-up") && injector.inject("lose-wake-up", faultId, client);
     if (!isWakeUpLost) deliverAfter(latencyMs, () => writeLine(data));
-    if (repeatRoll < injector.rate("repeat-wake-up") && injector.inject("repeat-wake-up", id, client))
-      time.at(time.nowMs + repeatDelayMs, () => deliverAfter(latencyMs, () => writeLine(data)));
+    if (duplicateRoll < injector.rate("repeat-wake-up") && injector.inject("repeat-wake-up", faultId, client))
+      time.at(time.nowMs + duplicateDelayMs, () => deliverAfter(latencyMs, () => writeLine(data)));
   }
 
   return {

@@ -22,18 +22,18 @@ export interface TargetClient {
 }
 
 const MAX_FAULTS_PER_KIND = 4;
-const MAX_DOWN_MS = 2000;
+const MAX_DOWNTIME_MS = 2000;
 const MAX_STALL_MS = 20_000;
-const MAX_CLOCK_STEP_MS = 60_000;
+const MAX_CLOCK_JUMP_MS = 60_000;
 const MAX_REPLICA_LAG_MS = 1000;
 /**
  * How long clients may take to notice a server clock change. A client notices it in its next response, and every waiter
  * polls at least every 30 s.
  */
-const CLOCK_STEP_DETECTION_MS = 40_000;
-const SERVER_CLOCK_STEP_MS = [1000, 10_000] as const;
+const CLOCK_JUMP_DETECTION_MS = 40_000;
+const SERVER_CLOCK_JUMP_RANGE_MS = [1000, 10_000] as const;
 
-const streamFault =
+const createStreamFault =
   (action: "cut" | "stall") =>
   ({ networks }: TargetClient) => {
     for (const { streams } of networks) streams[action]();
@@ -57,64 +57,71 @@ export function planFaults({
   for (const kind of Object.keys(DISASTERS) as Disaster[]) {
     const faultCount = random.whole(1, MAX_FAULTS_PER_KIND);
     for (let i = 0; i < MAX_FAULTS_PER_KIND; i++) {
-      const atMs = random.between(0, faultsMs);
+      const faultTimeMs = random.between(0, faultsMs);
       const clientRoll = random.between(0, 1);
-      const stallMs = random.magnitude(20, MAX_STALL_MS);
-      const downMs = random.magnitude(1, MAX_DOWN_MS);
+      const stallDurationMs = random.magnitude(20, MAX_STALL_MS);
+      const downtimeMs = random.magnitude(1, MAX_DOWNTIME_MS);
       const replicaLagMs = random.magnitude(1, MAX_REPLICA_LAG_MS);
-      const clockStepMs = random.magnitude(1, MAX_CLOCK_STEP_MS);
-      const serverClockStepMs = random.magnitude(...SERVER_CLOCK_STEP_MS);
-      const stepsBackward = random.chance(0.5);
+      const clockJumpMs = random.magnitude(1, MAX_CLOCK_JUMP_MS);
+      const serverClockJumpMs = random.magnitude(...SERVER_CLOCK_JUMP_RANGE_MS);
+      const clockJumpsBackward = random.chance(0.5);
       if (i >= faultCount || !kinds.has(kind)) continue;
-      const id = `!${i + 1}`;
+      const faultId = `!${i + 1}`;
 
       const injectClientFault = (applyFault: (client: TargetClient) => void, durationMs?: number) => {
         const runningClients = [...clients].filter(([, { machine }]) => machine.state === "running");
         const [name, client] = runningClients[Math.floor(clientRoll * runningClients.length)] ?? [];
-        if (client && injector.inject(kind, id, name, durationMs)) applyFault(client);
+        if (client && injector.inject(kind, faultId, name, durationMs)) applyFault(client);
       };
       const injectServerFault = (applyFault: (server: SimulatedServer) => void, durationMs?: number) => {
-        if (server && injector.inject(kind, id, undefined, durationMs)) applyFault(server);
+        if (server && injector.inject(kind, faultId, undefined, durationMs)) applyFault(server);
       };
       const faultActions: Record<Disaster, () => void> = {
-        "cut-stream": () => injectClientFault(streamFault("cut")),
-        "stall-stream": () => injectClientFault(streamFault("stall")),
+        "cut-stream": () => injectClientFault(createStreamFault("cut")),
+        "stall-stream": () => injectClientFault(createStreamFault("stall")),
         partition: () =>
           injectClientFault(({ networks }) => {
-            for (const network of networks) network.partition(stallMs);
-          }, stallMs),
-        freeze: () => injectClientFault(({ machine }) => machine.freeze(stallMs, false), stallMs),
-        suspend: () => injectClientFault(({ machine }) => machine.freeze(stallMs, true), stallMs),
+            for (const network of networks) network.partition(stallDurationMs);
+          }, stallDurationMs),
+        freeze: () =>
+          injectClientFault(({ machine }) => machine.freeze(stallDurationMs, false), stallDurationMs),
+        suspend: () =>
+          injectClientFault(({ machine }) => machine.freeze(stallDurationMs, true), stallDurationMs),
         kill: () => {
           const liveClients = [...clients.values()].filter(({ machine }) => machine.state !== "dead");
           if (liveClients.length > 1)
             injectClientFault((client) => {
-              streamFault("cut")(client);
+              createStreamFault("cut")(client);
               client.machine.kill();
             }, Number.POSITIVE_INFINITY);
         },
         "step-clock": () =>
           injectClientFault(({ machine }) =>
-            machine.stepWall(stepsBackward && !maySuspend ? -clockStepMs : clockStepMs),
+            machine.stepWall(clockJumpsBackward && !maySuspend ? -clockJumpMs : clockJumpMs),
           ),
-        "flush-scripts": () => injectServerFault((target) => target.command("SCRIPT", "FLUSH")),
-        restart: () => injectServerFault((target) => target.restart(downMs, "kept"), downMs),
-        "lose-data": () => injectServerFault((target) => target.restart(downMs, "lost"), downMs),
+        "flush-scripts": () => injectServerFault((targetServer) => targetServer.command("SCRIPT", "FLUSH")),
+        restart: () =>
+          injectServerFault((targetServer) => targetServer.restart(downtimeMs, "kept"), downtimeMs),
+        "lose-data": () =>
+          injectServerFault((targetServer) => targetServer.restart(downtimeMs, "lost"), downtimeMs),
         failover() {
           server?.copy();
           time.at(time.nowMs + replicaLagMs, () =>
-            injectServerFault((target) => target.restart(downMs, "as copied"), downMs),
+            injectServerFault((targetServer) => targetServer.restart(downtimeMs, "as copied"), downtimeMs),
           );
         },
         "step-server-clock": () =>
           injectServerFault(
-            (target) =>
-              target.stepClock(stepsBackward && !mayLoseData ? -serverClockStepMs : serverClockStepMs),
-            CLOCK_STEP_DETECTION_MS,
+            (targetServer) =>
+              targetServer.stepClock(
+                clockJumpsBackward && !mayLoseData ? -serverClockJumpMs : serverClockJumpMs,
+              ),
+            CLOCK_JUMP_DETECTION_MS,
           ),
-        "out-of-memory": () => injectServerFault((target) => target.fillMemory(downMs), downMs),
+        "out-of-memory": () =>
+          injectServerFault((targetServer) => targetServer.fillMemory(downtimeMs), downtimeMs),
       };
-      time.at(atMs, faultActions[kind]);
+      time.at(faultTimeMs, faultActions[kind]);
     }
   }
 }

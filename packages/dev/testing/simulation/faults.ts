@@ -95,7 +95,7 @@ export interface FaultInjector {
 export function createInjector(
   time: VirtualTime,
   faultRates: ReadonlyMap<FaultKind, number>,
-  excludedIds: ReadonlySet<string>,
+  excludedFaultIds: ReadonlySet<string>,
 ): FaultInjector {
   const injected: InjectedFault[] = [];
   const listeners: ((fault: InjectedFault) => void)[] = [];
@@ -104,10 +104,10 @@ export function createInjector(
     injected,
     rate: (kind) => (hasInjectionEnded ? 0 : (faultRates.get(kind) ?? 0)),
     inject(kind, id, client, durationMs, server) {
-      const fullId = `${kind} ${id}`;
-      if (hasInjectionEnded || excludedIds.has(fullId)) return false;
+      const fullFaultId = `${kind} ${id}`;
+      if (hasInjectionEnded || excludedFaultIds.has(fullFaultId)) return false;
       const fault: InjectedFault = {
-        id: fullId,
+        id: fullFaultId,
         kind,
         atMs: time.nowMs,
         ...(durationMs !== undefined && { untilMs: time.nowMs + durationMs }),

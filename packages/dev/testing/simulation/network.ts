@@ -14,56 +14,56 @@ export interface Network {
 const MAX_DELAY_MS = 4000;
 /** The most commands that a script can run before a `stop-script` fault stops it. Most scripts run fewer. */
 const MAX_COMMANDS_BEFORE_STOP = 12;
-const MAX_REPEAT_DELAY_MS = 1500;
+const MAX_DUPLICATE_DELAY_MS = 1500;
 
 /** Round-trip time multiplier for a client in the server's data center. */
 const NEARBY_RTT_FACTOR = 1 / 20;
 
-export function createNetwork(context: NetworkContext): Network {
-  const { client, link, machine, server, time, random, scriptStopRandom, injector } = context;
-  const roundTripMs = random.magnitude(2, 60) * (context.near ? NEARBY_RTT_FACTOR : 1);
+export function createNetwork(networkContext: NetworkContext): Network {
+  const { client, link, machine, server, time, random, scriptStopRandom, injector } = networkContext;
+  const roundTripMs = random.magnitude(2, 60) * (networkContext.near ? NEARBY_RTT_FACTOR : 1);
   let requestCount = 0;
   let partitionedUntil = 0;
   const reachable = () => time.nowMs >= partitionedUntil;
   const oneWayMs = () => (roundTripMs / 2) * random.between(0.7, 1.5);
-  const streams = createStreams(context, { reachable, oneWayMs });
+  const streams = createStreams(networkContext, { reachable, oneWayMs });
 
   /**
    * Always draws the same number of random values, so excluding one fault from a run doesn't change which other faults
    * occur.
    */
   function generateFaults() {
-    const id = `${link}#${++requestCount}`;
-    const [delayRoll, directionRoll, lossRoll, repeatRoll, statusRoll, garbageRoll] = [1, 2, 3, 4, 5, 6].map(
-      () => random.between(0, 1),
-    ) as [number, number, number, number, number, number];
+    const faultId = `${link}#${++requestCount}`;
+    const [delayRoll, directionRoll, lossRoll, duplicateRoll, statusRoll, garbageRoll] = [
+      1, 2, 3, 4, 5, 6,
+    ].map(() => random.between(0, 1)) as [number, number, number, number, number, number];
     const delayMs = random.magnitude(20, MAX_DELAY_MS);
     // Time until the connection breaks if no response arrives. Undefined means never.
     const disconnectAfterMs = random.chance(0.5) ? random.magnitude(1, 500) : undefined;
-    const repeatAfterMs = random.magnitude(1, MAX_REPEAT_DELAY_MS);
+    const repeatAfterMs = random.magnitude(1, MAX_DUPLICATE_DELAY_MS);
     const proxyStatus = random.pick([429, 500, 502, 503]);
     const reachesServer = random.chance(0.4);
     const retryAfter = random.chance(0.3) ? "1" : undefined;
     const afterCalls = scriptStopRandom.whole(0, MAX_COMMANDS_BEFORE_STOP);
-    const [outboundMs, inboundMs] = [oneWayMs(), oneWayMs()];
-    const tryInject = (kind: NetworkFault | ScriptFault, roll: number) =>
-      roll < injector.rate(kind) && injector.inject(kind, id, client);
-    const extraDelayMs = tryInject("delay", delayRoll) ? delayMs : 0;
-    const isRequestLost = tryInject("lose-request", lossRoll);
-    const isReplyLost = !isRequestLost && tryInject("lose-reply", 1 - lossRoll);
-    const proxyResponse = tryInject("status", statusRoll)
+    const [requestLatencyMs, responseLatencyMs] = [oneWayMs(), oneWayMs()];
+    const tryInjectFault = (kind: NetworkFault | ScriptFault, roll: number) =>
+      roll < injector.rate(kind) && injector.inject(kind, faultId, client);
+    const extraDelayMs = tryInjectFault("delay", delayRoll) ? delayMs : 0;
+    const isRequestLost = tryInjectFault("lose-request", lossRoll);
+    const isReplyLost = !isRequestLost && tryInjectFault("lose-reply", 1 - lossRoll);
+    const proxyResponse = tryInjectFault("status", statusRoll)
       ? { status: proxyStatus, body: "try again", reachesServer, retryAfter }
-      : tryInject("garbage", garbageRoll)
+      : tryInjectFault("garbage", garbageRoll)
         ? { status: 200, body: "<html>hello</html>", reachesServer, retryAfter: undefined }
         : undefined;
     return {
-      requestDelayMs: outboundMs + (directionRoll < 0.5 ? extraDelayMs : 0),
-      responseDelayMs: inboundMs + (directionRoll < 0.5 ? 0 : extraDelayMs),
+      requestDelayMs: requestLatencyMs + (directionRoll < 0.5 ? extraDelayMs : 0),
+      responseDelayMs: responseLatencyMs + (directionRoll < 0.5 ? 0 : extraDelayMs),
       lost: isRequestLost ? "request" : isReplyLost ? "reply" : undefined,
       disconnectAfterMs,
       proxyResponse,
-      repeatAfterMs: tryInject("repeat", repeatRoll) ? repeatAfterMs : undefined,
-      inScripts: tryInject("stop-script", scriptStopRandom.between(0, 1))
+      repeatAfterMs: tryInjectFault("repeat", duplicateRoll) ? repeatAfterMs : undefined,
+      inScripts: tryInjectFault("stop-script", scriptStopRandom.between(0, 1))
         ? () => ({ afterCalls, refusesPublish: false, ended() {} })
         : undefined,
     };
@@ -87,19 +87,19 @@ export function createNetwork(context: NetworkContext): Network {
         : rejectAborted;
       if (request.signal?.aborted) return abort();
       request.signal?.addEventListener("abort", abort, { once: true });
-      const settle = (afterMs: number, callback: () => void) =>
-        time.at(time.nowMs + afterMs, () => {
+      const settleAfterDelay = (delayMs: number, callback: () => void) =>
+        time.at(time.nowMs + delayMs, () => {
           if (!reachable()) return;
           machine.deliver(() => {
             request.signal?.removeEventListener("abort", abort);
             callback();
           });
         });
-      const failAfter = (afterMs: number | undefined) => {
-        if (afterMs !== undefined) settle(afterMs, () => reject(new TypeError("fetch failed")));
+      const failAfter = (delayMs: number | undefined) => {
+        if (delayMs !== undefined) settleAfterDelay(delayMs, () => reject(new TypeError("fetch failed")));
       };
-      const respond = (afterMs: number, { status, body }: ServerAnswer, retryAfter?: string) =>
-        settle(afterMs, () =>
+      const respond = (delayMs: number, { status, body }: ServerAnswer, retryAfter?: string) =>
+        settleAfterDelay(delayMs, () =>
           resolve(new Response(body, { status, headers: retryAfter ? { "retry-after": retryAfter } : {} })),
         );
 

@@ -26,24 +26,24 @@ const NODE_FAULT_KINDS = [
   "slow-server",
 ] as const;
 const MAX_FAULTS_PER_KIND = 4;
-const MAX_DOWN_MS = 40_000;
+const MAX_DOWNTIME_MS = 40_000;
 const MAX_STALL_MS = 15_000;
 const MAX_REPLICA_LAG_MS = 1000;
 const MAX_DATA_LOSS_DELAY_MS = 5000;
 const ISOLATE_DELAY_MS = 300;
 const MAX_EXTRA_LATENCY_MS = 3000;
-const CLOCK_STEP_MS = [1000, 20_000] as const;
+const CLOCK_JUMP_RANGE_MS = [1000, 20_000] as const;
 
 /**
  * At any time, at most a minority of the servers have lost data or can't vote, because a quorum can't tolerate more. In
  * most runs, additional servers may be unreachable, which only delays clients.
  */
-export function planNodeFaults(context: NodeFaultPlanContext): void {
-  const { kinds, random, faultsMs, mendMs, time, nodes, injector, clients } = context;
+export function planNodeFaults(faultPlanContext: NodeFaultPlanContext): void {
+  const { kinds, random, faultsMs, mendMs, time, nodes, injector, clients } = faultPlanContext;
   const maxUnhealthyNodes = Math.ceil(nodes.length / 2) - 1;
-  const mayExceedMinority = random.chance(0.7);
+  const majorityMayFail = random.chance(0.7);
   // Make a server lose its data at the worst time: when exactly a majority is reachable.
-  const usesWorstCaseLoss = mayExceedMinority && kinds.has("isolate-server");
+  const usesWorstCaseDataLoss = majorityMayFail && kinds.has("isolate-server");
   const unhealthyUntil = new Map<string, number>();
 
   /**
@@ -66,16 +66,16 @@ export function planNodeFaults(context: NodeFaultPlanContext): void {
   for (const kind of NODE_FAULT_KINDS) {
     const faultCount = random.whole(1, MAX_FAULTS_PER_KIND);
     for (let i = 0; i < MAX_FAULTS_PER_KIND; i++) {
-      const atMs = random.between(0, faultsMs);
+      const faultTimeMs = random.between(0, faultsMs);
       const [nodeRoll, clientRoll] = [random.between(0, 1), random.between(0, 1)];
-      const stallMs = random.magnitude(100, MAX_STALL_MS);
-      const downMs = random.magnitude(1, MAX_DOWN_MS);
+      const stallDurationMs = random.magnitude(100, MAX_STALL_MS);
+      const downtimeMs = random.magnitude(1, MAX_DOWNTIME_MS);
       const replicaLagMs = random.magnitude(1, MAX_REPLICA_LAG_MS);
       const extraLatencyMs = random.magnitude(20, MAX_EXTRA_LATENCY_MS);
-      const clockStepMs = random.magnitude(...CLOCK_STEP_MS);
-      const stepsBackward = random.chance(0.5);
+      const clockJumpMs = random.magnitude(...CLOCK_JUMP_RANGE_MS);
+      const clockJumpsBackward = random.chance(0.5);
       const coinFlips = nodes.map(() => random.chance(0.5));
-      const [dataLossDelayMs, shortDownMs] = [
+      const [dataLossDelayMs, shortDowntimeMs] = [
         random.magnitude(500, MAX_DATA_LOSS_DELAY_MS),
         random.magnitude(1, 500),
       ];
@@ -94,11 +94,11 @@ export function planNodeFaults(context: NodeFaultPlanContext): void {
         applyFault: (node: QuorumNode) => void,
         makesUnhealthy = true,
       ) => injectOnNode(chooseNode(nodeRoll, durationMs, makesUnhealthy), durationMs, applyFault);
-      const restart = (data: "kept" | "lost") =>
-        injectOnRandomNode(downMs + mendMs, ({ server }) => server.restart(downMs, data));
-      const isolate = (node: QuorumNode, durationMs: number, phase: string) => {
-        const id = `!${node.name}.${phase}.${kind}.${i + 1}`;
-        if (injector.inject("isolate-server", id, undefined, durationMs, node.name))
+      const restart = (dataOutcome: "kept" | "lost") =>
+        injectOnRandomNode(downtimeMs + mendMs, ({ server }) => server.restart(downtimeMs, dataOutcome));
+      const isolateNode = (node: QuorumNode, durationMs: number, phase: string) => {
+        const faultId = `!${node.name}.${phase}.${kind}.${i + 1}`;
+        if (injector.inject("isolate-server", faultId, undefined, durationMs, node.name))
           partitionNode(node, durationMs);
       };
       /**
@@ -108,64 +108,70 @@ export function planNodeFaults(context: NodeFaultPlanContext): void {
        * 3. Soon after the chosen server can vote again, isolates the servers that weren't affected by steps 1 and 2.
        */
       const planWorstCaseDataLoss = () => {
-        const node = chooseNode(nodeRoll, dataLossDelayMs + shortDownMs + mendMs, true);
+        const node = chooseNode(nodeRoll, dataLossDelayMs + shortDowntimeMs + mendMs, true);
         if (!node) return;
         const nodeIndex = nodes.indexOf(node);
         const otherNodes = [...nodes.slice(nodeIndex + 1), ...nodes.slice(0, nodeIndex)];
-        const votingResumesAfterMs = dataLossDelayMs + shortDownMs + mendMs;
+        const votingResumesAfterMs = dataLossDelayMs + shortDowntimeMs + mendMs;
         for (const otherNode of otherNodes.slice(0, maxUnhealthyNodes))
-          isolate(otherNode, coinFlips[0] ? votingResumesAfterMs : dataLossDelayMs, "before");
+          isolateNode(otherNode, coinFlips[0] ? votingResumesAfterMs : dataLossDelayMs, "before");
         time.at(time.nowMs + dataLossDelayMs * 0.9, () => node.server.copy());
         time.at(time.nowMs + dataLossDelayMs, () =>
-          injectOnNode(node, shortDownMs + mendMs, ({ server }) =>
-            server.restart(shortDownMs, kind === "failover" ? "as copied" : "lost"),
+          injectOnNode(node, shortDowntimeMs + mendMs, ({ server }) =>
+            server.restart(shortDowntimeMs, kind === "failover" ? "as copied" : "lost"),
           ),
         );
         time.at(time.nowMs + votingResumesAfterMs + ISOLATE_DELAY_MS, () => {
-          for (const otherNode of otherNodes.slice(maxUnhealthyNodes)) isolate(otherNode, stallMs, "after");
+          for (const otherNode of otherNodes.slice(maxUnhealthyNodes))
+            isolateNode(otherNode, stallDurationMs, "after");
         });
       };
       const faultActions: Record<(typeof NODE_FAULT_KINDS)[number], () => void> = {
         restart: () => restart("kept"),
-        "lose-data": () => (usesWorstCaseLoss ? planWorstCaseDataLoss() : restart("lost")),
+        "lose-data": () => (usesWorstCaseDataLoss ? planWorstCaseDataLoss() : restart("lost")),
         failover() {
-          if (usesWorstCaseLoss) return planWorstCaseDataLoss();
-          const node = chooseNode(nodeRoll, replicaLagMs + downMs + mendMs, true);
+          if (usesWorstCaseDataLoss) return planWorstCaseDataLoss();
+          const node = chooseNode(nodeRoll, replicaLagMs + downtimeMs + mendMs, true);
           node?.server.copy();
           time.at(time.nowMs + replicaLagMs, () =>
-            injectOnNode(node, downMs + mendMs, ({ server }) => server.restart(downMs, "as copied")),
+            injectOnNode(node, downtimeMs + mendMs, ({ server }) => server.restart(downtimeMs, "as copied")),
           );
         },
         "step-server-clock": () =>
           injectOnRandomNode(mendMs, ({ server }) =>
-            server.stepClock(stepsBackward ? -clockStepMs : clockStepMs),
+            server.stepClock(clockJumpsBackward ? -clockJumpMs : clockJumpMs),
           ),
         "out-of-memory": () =>
-          injectOnRandomNode(downMs, ({ server }) => server.fillMemory(downMs), !mayExceedMinority),
+          injectOnRandomNode(downtimeMs, ({ server }) => server.fillMemory(downtimeMs), !majorityMayFail),
         "flush-scripts": () =>
           injectOnRandomNode(0, ({ server }) => server.command("SCRIPT", "FLUSH"), false),
         "pause-server": () =>
-          injectOnRandomNode(stallMs, ({ server }) => server.pause(stallMs), !mayExceedMinority),
+          injectOnRandomNode(
+            stallDurationMs,
+            ({ server }) => server.pause(stallDurationMs),
+            !majorityMayFail,
+          ),
         "slow-server": () =>
           injectOnRandomNode(
-            stallMs,
-            ({ server }) => server.slowDown(extraLatencyMs, stallMs),
-            !mayExceedMinority,
+            stallDurationMs,
+            ({ server }) => server.slowDown(extraLatencyMs, stallDurationMs),
+            !majorityMayFail,
           ),
         "isolate-server": () =>
           injectOnRandomNode(
-            stallMs,
+            stallDurationMs,
             (node) => {
               const allClients = [...clients.values()];
               const client = allClients[Math.floor((clientRoll - 0.5) * 2 * allClients.length)];
-              if (clientRoll < 0.5 || !client) return partitionNode(node, stallMs);
+              if (clientRoll < 0.5 || !client) return partitionNode(node, stallDurationMs);
               for (const [i, network] of client.networks.entries())
-                if (nodes[i] === node || (mayExceedMinority && coinFlips[i])) network.partition(stallMs);
+                if (nodes[i] === node || (majorityMayFail && coinFlips[i]))
+                  network.partition(stallDurationMs);
             },
-            !mayExceedMinority,
+            !majorityMayFail,
           ),
       };
-      time.at(atMs, faultActions[kind]);
+      time.at(faultTimeMs, faultActions[kind]);
     }
   }
 }

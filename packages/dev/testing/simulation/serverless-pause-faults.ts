@@ -9,7 +9,7 @@ const FAULT_BY_PLATFORM: Partial<Record<Platform, PlatformFault>> = {
   worker: "compute",
   lambda: "freeze-idle",
 };
-const PAUSE_MS = [1000, 30_000] as const;
+const PAUSE_RANGE_MS = [1000, 30_000] as const;
 /** A freeze at least this long drops the client's event streams. */
 const DROP_STREAMS_AFTER_MS = 3000;
 
@@ -27,7 +27,7 @@ export function createPause(
     if (!faultKind || machine.state !== "running") return false;
     const [faultRoll, pauseMs, faultId] = [
       random.between(0, 1),
-      random.magnitude(...PAUSE_MS),
+      random.magnitude(...PAUSE_RANGE_MS),
       `${name}#${++pauseCount}`,
     ];
     // Pauses are rarer than messages, so use the square root of the per-message rate to raise the chance of a fault.

@@ -1,7 +1,7 @@
 import { buildResponse, errorBody, type Reply, toPlainValue } from "../../gateway/encode-reply.ts";
 import type { CommandEngine } from "../../gateway/engine/redis-backend.ts";
-import { Executor, readServerInfo } from "../../gateway/execution/command-executor.ts";
-import { readCommands, readTarget } from "../../gateway/http/parse-request.ts";
+import { CommandExecutor, readServerInfo } from "../../gateway/execution/command-executor.ts";
+import { parseRequestUrl, readCommands } from "../../gateway/http/parse-request.ts";
 import { RequestProblem } from "../../gateway/http/request-problem.ts";
 import type { FindScriptFault } from "../../gateway/scripts/fault-injector.ts";
 import type { BufferedRequest } from "../buffer-fetch-request.ts";
@@ -120,14 +120,17 @@ export async function startServer(
   const subscribers = createSubscribers(valkey);
   const engine = createEngine(mainConnection, subscribers);
   serverInfoPromise ??= readServerInfo(engine);
-  const executor = new Executor(engine, await serverInfoPromise, { faults: true, strictKeyLocking: false });
+  const executor = new CommandExecutor(engine, await serverInfoPromise, {
+    faults: true,
+    strictKeyLocking: false,
+  });
   const commandListeners: { readonly listener: CommandListener; readonly look: Look }[] = [];
   const deliveredRequests = new WeakSet<BufferedRequest>();
   let downUntil = 0;
   let memoryFullUntil = 0;
   let pausedUntil = 0;
   let slowdown = { byMs: 0, untilMs: 0 };
-  let snapshot: KeySnapshot[] = [];
+  let replicaSnapshot: KeySnapshot[] = [];
   const plannedStops: {
     readonly after: number;
     readonly fits: (command: readonly string[]) => boolean;
@@ -153,7 +156,7 @@ export async function startServer(
 
   function copy(): void {
     const keys = mainConnection.call("KEYS", "*") as readonly string[];
-    snapshot = keys.map((key) => ({
+    replicaSnapshot = keys.map((key) => ({
       key,
       value: mainConnection.send(["DUMP", key]) as Buffer,
       expiresAt: String(mainConnection.call("PEXPIRETIME", key)),
@@ -166,9 +169,9 @@ export async function startServer(
     (script) => {
       const plannedStop = plannedStops.find(({ fits }) => fits(script));
       if (!plannedStop) return findScriptFault?.(script);
-      const ended = (outcome: { readonly stopped: boolean } | undefined) => {
-        if (!outcome) return;
-        plannedStop.stopped = outcome.stopped;
+      const ended = (scriptOutcome: { readonly stopped: boolean } | undefined) => {
+        if (!scriptOutcome) return;
+        plannedStop.stopped = scriptOutcome.stopped;
         plannedStops.splice(plannedStops.indexOf(plannedStop), 1);
       };
       return { afterCalls: plannedStop.after, refusesPublish: false, ended };
@@ -198,18 +201,18 @@ export async function startServer(
       if (time.nowMs < downUntil) return undefined;
       const findFault = withPlannedStops(findScriptFault);
       try {
-        const target = readTarget(url.replace(ORIGIN_PATTERN, ""));
-        const { kind, commands } = readCommands(target, method === "GET" ? undefined : body);
-        let outcome: Reply[] | Error = [];
-        if (kind === "transaction") outcome = await executor.transaction(commands, "full", findFault);
+        const requestTarget = parseRequestUrl(url.replace(ORIGIN_PATTERN, ""));
+        const { kind, commands } = readCommands(requestTarget, method === "GET" ? undefined : body);
+        let repliesOrError: Reply[] | Error = [];
+        if (kind === "transaction") repliesOrError = await executor.transaction(commands, "full", findFault);
         else
           for (const command of commands) {
             const [reply = null] = await executor.run([command], "full", findFault);
             notifyListeners(command.args.map(String), reply, isDuplicate);
-            outcome.push(reply);
+            repliesOrError.push(reply);
           }
         const encoding = new Headers(resend.headers).get("upstash-encoding") === "base64" ? "base64" : "utf8";
-        const response = buildResponse(kind, outcome, { resp2: false, encoding });
+        const response = buildResponse(kind, repliesOrError, { resp2: false, encoding });
         return { status: response.status, body: String(response.body) };
       } catch (error) {
         if (!(error instanceof RequestProblem)) throw error;
@@ -239,7 +242,7 @@ export async function startServer(
       mainConnection.call("SCRIPT", "FLUSH");
       if (data !== "kept") mainConnection.call("FLUSHALL");
       if (data !== "as copied") return;
-      for (const { key, value, expiresAt } of snapshot)
+      for (const { key, value, expiresAt } of replicaSnapshot)
         mainConnection.call("RESTORE", key, expiresAt === "-1" ? "0" : expiresAt, value, "ABSTTL");
     },
     copy,

@@ -111,16 +111,16 @@ export async function startSimulation(options: SimulationOptions): Promise<Simul
   );
   const injector = createInjector(time, faultRates, without);
   const clients = new Map<string, TargetClient>();
-  const planContext = { kinds: new Set(faultRates.keys()), faultsMs, time, injector };
+  const faultPlanContext = { kinds: new Set(faultRates.keys()), faultsMs, time, injector };
   planFaults({
-    ...planContext,
+    ...faultPlanContext,
     random: createRandom(seed, "disasters"),
     server: nodesOptions ? undefined : server,
     clients,
   });
   if (nodesOptions)
     planNodeFaults({
-      ...planContext,
+      ...faultPlanContext,
       random: createRandom(seed, "node disasters"),
       mendMs: nodesOptions.mendMs,
       nodes,
@@ -223,13 +223,13 @@ function chooseFaultRates(
   rareFaults: ReadonlySet<FaultKind>,
   useAllFaults: boolean,
 ): Map<FaultKind, number> {
-  const candidates = FAULT_KINDS.map((kind) => ({
+  const candidateFaults = FAULT_KINDS.map((kind) => ({
     kind,
     taken: random.chance(rareFaults.has(kind) ? 0.15 : 0.5) || useAllFaults,
     rate: random.magnitude(...FAULT_RATE_RANGE),
   }));
   return new Map(
-    candidates
+    candidateFaults
       .filter(({ kind, taken }) => taken && faults.includes(kind))
       .map(({ kind, rate }) => [kind, rate]),
   );

@@ -35,7 +35,7 @@ export function createVirtualTime(): VirtualTime {
     runUntil: (done) =>
       new Promise((resolve, reject) => {
         let isFinished = false;
-        const step = () => {
+        const runEventBatch = () => {
           if (isFinished) return;
           try {
             isFinished = !runEvents(done);
@@ -44,15 +44,15 @@ export function createVirtualTime(): VirtualTime {
             reject(error);
           }
           if (isFinished) resolve();
-          else setImmediate(step);
+          else setImmediate(runEventBatch);
         };
         // Wait for promises that were created before the simulated time started.
-        for (let i = 0; i < IMMEDIATES_PER_LOOP; i++) setImmediate(step);
+        for (let i = 0; i < IMMEDIATES_PER_LOOP; i++) setImmediate(runEventBatch);
       }),
     advance(ms, done = () => false) {
-      const endMs = time.nowMs + ms;
-      time.at(endMs, () => {});
-      return time.runUntil(() => time.nowMs >= endMs || done());
+      const endTimeMs = time.nowMs + ms;
+      time.at(endTimeMs, () => {});
+      return time.runUntil(() => time.nowMs >= endTimeMs || done());
     },
   };
   return time;

@@ -42,7 +42,7 @@ export function cronCommands(client: Client): CronCommands {
         transport.call(
           { path: "v1/tasks/begin", body },
           options,
-          createStateReader<BeginReply>(BEGIN_STATES),
+          createReplyReader<BeginReply>(BEGIN_STATES),
         );
       return beginWithFallback(request, send);
     },
@@ -51,7 +51,7 @@ export function cronCommands(client: Client): CronCommands {
         transport.call(
           { path: "v1/tasks/finish", body },
           options,
-          createStateReader<FinishReply>(FINISH_STATES),
+          createReplyReader<FinishReply>(FINISH_STATES),
         );
       // The caller handles this error by reporting success without the result.
       if (request.result !== null && !fitsInRequest(request))
@@ -110,7 +110,7 @@ const FINISH_STATES: ReadonlySet<FinishReply["state"]> = new Set(["recorded", "s
 /**
  * Accepts only known states, so the job doesn't run if a newer service returns a state that this client doesn't know.
  */
-function createStateReader<Reply extends { readonly state: string }>(
+function createReplyReader<Reply extends { readonly state: string }>(
   knownStates: ReadonlySet<Reply["state"]>,
 ) {
   return (response: ServiceResponse): Reply | undefined =>

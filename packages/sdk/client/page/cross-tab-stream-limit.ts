@@ -25,7 +25,7 @@ function recordPageTransition({ type }: Event): void {
   hasLeftPage = type === "pagehide";
 }
 
-const isHidden = () => globalThis.document?.visibilityState === "hidden";
+const isTabHidden = () => globalThis.document?.visibilityState === "hidden";
 
 /**
  * Resolves immediately if no slot is free.
@@ -41,15 +41,15 @@ export async function withStreamSlot(
   // Adding the same listener again has no effect.
   for (const type of ["pagehide", "pageshow"]) addEventListener(type, recordPageTransition, true);
   const { origin } = new URL(url);
-  for (const slot of isHidden() ? CONNECTION_SLOTS.slice(0, 1) : [...CONNECTION_SLOTS].reverse()) {
+  for (const slot of isTabHidden() ? CONNECTION_SLOTS.slice(0, 1) : [...CONNECTION_SLOTS].reverse()) {
     // Don't request a lock after `pagehide`. Its callback would run in the back/forward cache, and Chromium would
     // discard the page.
     if (hasLeftPage) return;
     const onVisibilityChange = () => {
-      if (slot > 0 && isHidden()) stopStream();
+      if (slot > 0 && isTabHidden()) stopStream();
     };
     const runWithLock = async (lock: Lock | null) => {
-      if (!lock || (slot > 0 && isHidden())) return false;
+      if (!lock || (slot > 0 && isTabHidden())) return false;
       addEventListener("visibilitychange", onVisibilityChange);
       await runStream().finally(() => removeEventListener("visibilitychange", onVisibilityChange));
       return true;

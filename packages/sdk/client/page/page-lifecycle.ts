@@ -14,14 +14,14 @@ export interface PageListener {
  * Later listeners still run, so a second listener retries if the first didn't finish.
  */
 export function trackPageLifecycle({ onHide, onShow }: PageListener): () => void {
-  let hasHandledHide = false;
+  let hasHandledPagehide = false;
   const primaryListener = (event: PageTransitionEvent) => {
     onHide(event);
-    hasHandledHide = true;
+    hasHandledPagehide = true;
   };
   const backupListener = (event: PageTransitionEvent) => {
-    if (!hasHandledHide) onHide(event);
-    hasHandledHide = false;
+    if (!hasHandledPagehide) onHide(event);
+    hasHandledPagehide = false;
   };
   addEventListener("pagehide", primaryListener);
   addEventListener("pagehide", backupListener);

@@ -16,26 +16,26 @@ const MAX_PAUSE_MS = 3000;
  * Uses native timers, which stop while the page is frozen.
  */
 export class PagehidePause {
-  #endPromise: Promise<true> | undefined;
-  #resolve = (_: true) => {};
+  #pauseEndPromise: Promise<true> | undefined;
+  #resolvePauseEnd = (_: true) => {};
   #timer: unknown;
 
   get isActive(): boolean {
-    return this.#endPromise !== undefined;
+    return this.#pauseEndPromise !== undefined;
   }
 
   begin(): void {
     systemClock.clearTimeout(this.#timer);
     this.#timer = backgroundTimer(systemClock, () => this.end(), MAX_PAUSE_MS);
-    this.#endPromise ??= new Promise((resolve) => {
-      this.#resolve = resolve;
+    this.#pauseEndPromise ??= new Promise((resolve) => {
+      this.#resolvePauseEnd = resolve;
     });
   }
 
   end(): void {
     systemClock.clearTimeout(this.#timer);
-    this.#endPromise = undefined;
-    this.#resolve(true);
+    this.#pauseEndPromise = undefined;
+    this.#resolvePauseEnd(true);
   }
 
   /**
@@ -52,8 +52,8 @@ export class PagehidePause {
     if (globalThis.document?.defaultView === null)
       throw invalid("this client's frame was removed. Create a client in the calling page.");
     const { signal, budgetMs = Number.POSITIVE_INFINITY, patienceMs = budgetMs } = options;
-    const limitMs = waitsForLock ? Math.min(patienceMs, budgetMs) : budgetMs;
-    if (!(await raceTimeout(systemClock, limitMs, this.#endPromise, signal)))
+    const maxWaitMs = waitsForLock ? Math.min(patienceMs, budgetMs) : budgetMs;
+    if (!(await raceTimeout(systemClock, maxWaitMs, this.#pauseEndPromise, signal)))
       throw new HoldfastError("unavailable", "the user left the page, so the lock wasn't requested.");
   }
 }

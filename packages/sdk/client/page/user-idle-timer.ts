@@ -19,7 +19,7 @@ export interface IdleOptions {
 }
 
 const ACTIVITY_EVENTS = ["keydown", "input", "pointerdown", "pointermove", "wheel"];
-const MAX_SAVE_MS = 30_000;
+const SAVE_TIMEOUT_MS = 30_000;
 /** Timers pause during system sleep, so check the clocks at least this often. */
 const CHECK_INTERVAL_MS = 1000;
 
@@ -52,7 +52,7 @@ export function whenIdle(
   async function checkIdle(): Promise<void> {
     if (countsAsActive?.()) onActivity();
     const idleSince = isIdle() && lastActiveAt;
-    if (idleSince) await raceTimeout(clock, MAX_SAVE_MS, runAndReportErrors(save), undefined);
+    if (idleSince) await raceTimeout(clock, SAVE_TIMEOUT_MS, runAndReportErrors(save), undefined);
     if (isStopped) return;
     if (idleSince === lastActiveAt) {
       stop();

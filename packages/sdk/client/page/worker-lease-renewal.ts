@@ -7,7 +7,7 @@ import { pageClock } from "./page-clock.ts";
 import { pageWorker } from "./timer-worker.ts";
 
 /** Interval between the page's heartbeats to the worker. */
-const HEARTBEAT_MS = 1000;
+const HEARTBEAT_INTERVAL_MS = 1000;
 /** The worker renews only after the page has been silent for this long. */
 const HEARTBEAT_TIMEOUT_MS = 2000;
 /** The worker stops renewing after this long, because a page that's still blocked may be permanently hung. */
@@ -33,7 +33,7 @@ export function createWorkerRenewal(transport: Transport): WorkerRenewal {
       const heartbeat = () => {
         cancelRenewals();
         cancelRenewals = scheduleRenewals(transport, lease);
-        timer = pageClock.setTimeout(heartbeat, HEARTBEAT_MS);
+        timer = pageClock.setTimeout(heartbeat, HEARTBEAT_INTERVAL_MS);
       };
       heartbeat();
       lease.onEnd(() => {
@@ -54,18 +54,24 @@ export function createWorkerRenewal(transport: Transport): WorkerRenewal {
  */
 function scheduleRenewals(transport: Transport, lease: LeaseState): () => void {
   const { names, claim, ttlMs } = lease.terms;
-  const extendRows = names.map((name) => ({ name, owner: claim.owner, attemptId: claim.attempt, ttlMs }));
-  const [firstBatch, ...extraBatches] = extendCalls(extendRows);
+  const leasesToExtend = names.map((name) => ({ name, owner: claim.owner, attemptId: claim.attempt, ttlMs }));
+  const [firstBatch, ...extraBatches] = extendCalls(leasesToExtend);
   const request = firstBatch && transport.prepare(firstBatch.call);
   if (!request || extraBatches.length > 0 || !lease.isConfirmed) return () => {};
 
   const scheduledAt = instant(pageClock);
-  const maxHoldLeftMs = lease.maxHold ? msUntil(pageClock, lease.maxHold.deadline) : Number.POSITIVE_INFINITY;
+  const remainingHoldMs = lease.maxHold
+    ? msUntil(pageClock, lease.maxHold.deadline)
+    : Number.POSITIVE_INFINITY;
   const afterMs = Math.max(lease.leftMs() - ttlMs / 2, HEARTBEAT_TIMEOUT_MS);
-  const forMs = Math.min(maxHoldLeftMs - ttlMs, MAX_WORKER_RENEWAL_MS);
-  const repeat = { ...request, everyMs: Math.max(ttlMs / RENEWAL_TRIES_PER_TTL, HEARTBEAT_MS), forMs };
+  const forMs = Math.min(remainingHoldMs - ttlMs, MAX_WORKER_RENEWAL_MS);
+  const repeat = {
+    ...request,
+    everyMs: Math.max(ttlMs / RENEWAL_TRIES_PER_TTL, HEARTBEAT_INTERVAL_MS),
+    forMs,
+  };
   return pageWorker().schedule({ afterMs, repeat }, ({ sentAfterMs = 0, body = {} }) => {
-    const remainingMsList = readRemainingMs({ status: 200, body }, extendRows.length);
+    const remainingMsList = readRemainingMs({ status: 200, body }, leasesToExtend.length);
     if (!remainingMsList) return;
     const remainingMs = Math.min(...remainingMsList);
     // Estimate when the worker sent the renewal. The worker received the order after `scheduledAt`, so the estimate is

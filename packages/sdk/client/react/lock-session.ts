@@ -28,29 +28,29 @@ export interface LockRequest {
 
 /** One wait for a lock, plus the resulting lease. After the lock is acquired, only the lease determines `state`. */
 export class LockSession {
-  readonly #request: LockRequest;
+  readonly #lockRequest: LockRequest;
   readonly #onChange: () => void;
   readonly #clock: Clock;
   readonly #waitController = new AbortController();
   readonly #sessionController = new AbortController();
-  #state: LockState = WAITING;
+  #lockState: LockState = WAITING;
   #lease: Lease | undefined;
   /** Identifies this run among the waiters of a watched lock. */
   #attemptHash: string | undefined;
   /** Whether the watched lock last showed this run among its holders. */
-  #wasSeenHolding = false;
+  #wasListedAsHolder = false;
   #pendingTakeover: Promise<void> | undefined;
   #stopIdleTimer = () => {};
   #waitPromise: Promise<void> | undefined;
 
   constructor(request: LockRequest, onChange: () => void) {
-    this.#request = request;
+    this.#lockRequest = request;
     this.#onChange = onChange;
     this.#clock = clientInternals.get(request.locks)?.clock ?? systemClock;
   }
 
   get state(): LockState {
-    return this.#state;
+    return this.#lockState;
   }
 
   isOwn({ hash, fence }: { readonly hash: string; readonly fence?: number }): boolean {
@@ -59,12 +59,12 @@ export class LockSession {
 
   start(): void {
     this.#releaseWhenIdle();
-    this.#waitPromise = this.#wait();
+    this.#waitPromise = this.#waitForLease();
   }
 
   /** Never rejects. */
-  async end(state: LockState = IDLE): Promise<void> {
-    this.#setState(state);
+  async end(lockState: LockState = IDLE): Promise<void> {
+    this.#setState(lockState);
     this.#sessionController.abort();
     this.#stopIdleTimer();
     this.#waitController.abort();
@@ -76,35 +76,40 @@ export class LockSession {
    * the first one acquired.
    */
   takeOver(): Promise<void> {
-    this.#pendingTakeover ??= this.#steal().finally(() => {
+    this.#pendingTakeover ??= this.#stealLock().finally(() => {
       this.#pendingTakeover = undefined;
     });
     return this.#pendingTakeover;
   }
 
   applyWatchedLock({ holders, waiters }: WatchedLock): void {
-    const state = this.#state;
+    const lockState = this.#lockState;
     const position = waiters.findIndex((waiter) => this.isOwn(waiter)) + 1;
-    if (state.status === "waiting" && position > 0 && position !== state.position)
-      this.#setState({ ...state, position });
+    if (lockState.status === "waiting" && position > 0 && position !== lockState.position)
+      this.#setState({ ...lockState, position });
 
     const lease = this.#lease;
     const nextHolder = lease && holders.find(({ fence }) => fence > lease.fence);
-    const isSeenHolding = holders.some((holder) => this.isOwn(holder));
-    const leaseSeemsEnded = nextHolder || (this.#wasSeenHolding && !isSeenHolding);
-    this.#wasSeenHolding = isSeenHolding;
+    const isListedAsHolder = holders.some((holder) => this.isOwn(holder));
+    const leaseSeemsEnded = nextHolder || (this.#wasListedAsHolder && !isListedAsHolder);
+    this.#wasListedAsHolder = isListedAsHolder;
     // The watch suggests that the lease is lost, so extend it now to find out. Otherwise, the loss would go unnoticed
     // until the next renewal.
-    if (leaseSeemsEnded && state.status === "held") state.lease.extend().catch(() => {});
-    if (nextHolder?.tookOver && state.status === "lost" && state.reason === "taken" && !state.takenBy)
-      this.#setState({ ...state, takenBy: nextHolder });
+    if (leaseSeemsEnded && lockState.status === "held") lockState.lease.extend().catch(() => {});
+    if (
+      nextHolder?.tookOver &&
+      lockState.status === "lost" &&
+      lockState.reason === "taken" &&
+      !lockState.takenBy
+    )
+      this.#setState({ ...lockState, takenBy: nextHolder });
   }
 
-  async #wait(): Promise<void> {
-    const { locks, name, options } = this.#request;
+  async #waitForLease(): Promise<void> {
+    const { locks, name, options } = this.#lockRequest;
     const signal = polyfillSignal(this.#waitController.signal);
-    const setState = (state: LockState) => {
-      if (!signal.aborted) this.#setState(state);
+    const setState = (lockState: LockState) => {
+      if (!signal.aborted) this.#setState(lockState);
     };
     const onPlace = (queuePosition: QueuePosition | undefined) => {
       this.#attemptHash = queuePosition?.hash;
@@ -133,8 +138,8 @@ export class LockSession {
    * The waiter stays in the queue during the takeover, in case the service denies it. The request is aborted when this
    * `LockSession` ends, because a later retry would evict the holder for nothing.
    */
-  async #steal(): Promise<void> {
-    const { locks, name, options } = this.#request;
+  async #stealLock(): Promise<void> {
+    const { locks, name, options } = this.#lockRequest;
     const signal = polyfillSignal(this.#sessionController.signal);
     try {
       this.#setLease(await locks.acquire(name, { ...options, steal: true, signal }));
@@ -151,11 +156,11 @@ export class LockSession {
     this.#lease = lease;
     this.#waitController.abort();
     void release(previousLease);
-    if (this.#state.status === "lost" || this.#state.status === "failed") this.#releaseWhenIdle();
+    if (this.#lockState.status === "lost" || this.#lockState.status === "failed") this.#releaseWhenIdle();
     this.#setState({ status: "held", lease });
-    watchRenewals(this.#request.locks, lease, (error) => {
-      const state = this.#state;
-      if (state.status === "held" && state.lease === lease && state.error?.code !== error?.code)
+    watchRenewals(this.#lockRequest.locks, lease, (error) => {
+      const lockState = this.#lockState;
+      if (lockState.status === "held" && lockState.lease === lease && lockState.error?.code !== error?.code)
         this.#setState({ status: "held", lease, ...(error && { error }) });
     });
     onLeaseEnd(lease, () => {
@@ -174,7 +179,7 @@ export class LockSession {
    * lock.
    */
   #releaseWhenIdle(): void {
-    const { idleMs, onIdle } = this.#request;
+    const { idleMs, onIdle } = this.#lockRequest;
     this.#stopIdleTimer();
     if (idleMs === undefined) return;
     this.#stopIdleTimer = whenIdle(this.#clock, idleMs, {
@@ -184,9 +189,9 @@ export class LockSession {
     });
   }
 
-  #setState(state: LockState): void {
+  #setState(lockState: LockState): void {
     if (this.#sessionController.signal.aborted) return;
-    this.#state = state;
+    this.#lockState = lockState;
     this.#onChange();
   }
 }

@@ -19,16 +19,16 @@ const NO_OTHER_PARTICIPANTS: LockOthers = { holder: undefined, waiters: [] };
 
 export class UseLockStore {
   /** Undefined when the hook is disabled. */
-  readonly #request: LockRequest | undefined;
+  readonly #lockRequest: LockRequest | undefined;
   readonly #initialSnapshot: LockState & LockOthers;
   #snapshot: LockState & LockOthers;
   #session: LockSession | undefined;
   /** The watch may still list an ended run briefly. Remember that run so it isn't shown as another holder or waiter. */
   #previousSession: LockSession | undefined;
-  #notify: (() => void) | undefined;
+  #notifyReact: (() => void) | undefined;
 
   constructor(request: LockRequest | undefined) {
-    this.#request = request;
+    this.#lockRequest = request;
     this.#initialSnapshot = { ...(request ? WAITING : IDLE), ...NO_OTHER_PARTICIPANTS };
     this.#snapshot = this.#initialSnapshot;
   }
@@ -36,13 +36,13 @@ export class UseLockStore {
   readonly getSnapshot = (): LockState & LockOthers => this.#snapshot;
 
   readonly subscribe = (notify: () => void): (() => void) => {
-    this.#notify = notify;
-    const unwatch = this.#watch();
-    this.#start();
+    this.#notifyReact = notify;
+    const unwatch = this.#watchLock();
+    this.#startSession();
     return () => {
       const session = this.#session;
       this.#session = undefined;
-      this.#notify = undefined;
+      this.#notifyReact = undefined;
       unwatch?.();
       void session?.end();
       // Without this reset, a component in a hidden <Activity> would show stale lock state when revealed.
@@ -54,7 +54,7 @@ export class UseLockStore {
   readonly release = async (): Promise<void> => this.#session?.end();
 
   readonly retry = (): void => {
-    if (this.#session && !this.#isActive()) this.#start();
+    if (this.#session && !this.#isActive()) this.#startSession();
   };
 
   readonly takeOver = async (): Promise<void> => {
@@ -69,11 +69,11 @@ export class UseLockStore {
     return status === "waiting" || status === "offline" || status === "held";
   }
 
-  #start(): void {
-    if (!this.#request) return;
+  #startSession(): void {
+    if (!this.#lockRequest) return;
     this.#previousSession = this.#session;
     const session: LockSession = new LockSession(
-      this.#request,
+      this.#lockRequest,
       () => this.#session === session && this.#onSessionChange(),
     );
     this.#session = session;
@@ -82,9 +82,9 @@ export class UseLockStore {
     this.#publishSnapshot();
   }
 
-  #watch(): (() => void) | undefined {
-    if (!this.#request) return undefined;
-    const { locks, name } = this.#request;
+  #watchLock(): (() => void) | undefined {
+    if (!this.#lockRequest) return undefined;
+    const { locks, name } = this.#lockRequest;
     try {
       checkWatchedNames([name]);
     } catch {
@@ -98,7 +98,7 @@ export class UseLockStore {
   #onSessionChange(): void {
     const { status } = this.#session?.state ?? {};
     const hasNewStatus = status !== this.#snapshot.status;
-    if (hasNewStatus && this.#request) watcherOf(this.#request.locks).refresh();
+    if (hasNewStatus && this.#lockRequest) watcherOf(this.#lockRequest.locks).refresh();
     // After a loss, call `#applyWatchedState`, which shows the watched state to the `LockSession` so it can tell who
     // took over. For other changes, only publish. The watched state could overwrite the `LockSession`'s queue position
     // with an older one.
@@ -113,7 +113,7 @@ export class UseLockStore {
   }
 
   #getWatchedLock() {
-    return this.#request && watcherOf(this.#request.locks).get(this.#request.name);
+    return this.#lockRequest && watcherOf(this.#lockRequest.locks).get(this.#lockRequest.name);
   }
 
   #publishSnapshot(): void {
@@ -125,6 +125,6 @@ export class UseLockStore {
     // While this component holds the lock, any other reported holder is stale.
     const holder = session.state.status === "held" ? undefined : holders.find(isOtherParticipant);
     this.#snapshot = { ...session.state, holder, waiters: waiters.filter(isOtherParticipant) };
-    this.#notify?.();
+    this.#notifyReact?.();
   }
 }

@@ -59,7 +59,7 @@ export type UseLock = LockState &
  */
 export function useLock(
   name: string,
-  { enabled = true, idleMs, onIdle, ...input }: UseLockOptions = {},
+  { enabled = true, idleMs, onIdle, ...inputOptions }: UseLockOptions = {},
 ): UseLock {
   const locks = useProvidedLocks("useLock");
   checkIdleOptions({ idleMs, onIdle });
@@ -68,7 +68,7 @@ export function useLock(
     latestOnIdle.current = onIdle;
   });
 
-  const optionsJson = JSON.stringify(withDefaults(input));
+  const optionsJson = JSON.stringify(withDefaults(inputOptions));
   const store = useMemo(() => {
     const options = JSON.parse(optionsJson) as AcquireOptions;
     const onIdle = (lease: Lease) => latestOnIdle.current?.(lease);
@@ -79,11 +79,11 @@ export function useLock(
   return { ...useSyncExternalStore(subscribe, getSnapshot, getSnapshot), release, retry, takeOver };
 }
 
-function withDefaults(input: UseLockOptions): AcquireOptions {
-  const { ttlMs = DEFAULT_TTL_MS, renew = true, waitMs, ...rest } = input;
+function withDefaults(inputOptions: UseLockOptions): AcquireOptions {
+  const { ttlMs = DEFAULT_TTL_MS, renew = true, waitMs, ...rest } = inputOptions;
   return {
     ...rest,
-    ttlMs: input.ttlMs === undefined ? clampToMaxHold(ttlMs, renew) : ttlMs,
+    ttlMs: inputOptions.ttlMs === undefined ? clampToMaxHold(ttlMs, renew) : ttlMs,
     renew: renew === true ? { maxHoldMs: MAX_WAIT_MS } : renew,
     // The options are serialized as JSON, which can't represent `Infinity`. Omit that value, since it's the default.
     ...(waitMs !== undefined && waitMs !== Number.POSITIVE_INFINITY && { waitMs }),

@@ -36,8 +36,8 @@ function createWatchStore(locks: Locks, names: readonly string[]) {
     getServerSnapshot: () => unknownLocks,
     /** React requires the same array until something changes. */
     getSnapshot() {
-      const states = unknownLocks.map((state) => watcher.get(state.name) ?? state);
-      if (states.some((state, i) => state !== snapshot[i])) snapshot = states;
+      const watchedLocks = unknownLocks.map((lockState) => watcher.get(lockState.name) ?? lockState);
+      if (watchedLocks.some((lockState, i) => lockState !== snapshot[i])) snapshot = watchedLocks;
       return snapshot;
     },
   };

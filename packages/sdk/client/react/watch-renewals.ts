@@ -4,7 +4,11 @@ import { clientInternals } from "../client-internals.ts";
 import { toHoldfastError } from "../transport/error-responses.ts";
 
 /** Reports each renewal until the lease ends, passing an error on failure. */
-export function watchRenewals(locks: Locks, lease: Lease, onOutcome: (error?: HoldfastError) => void): void {
+export function watchRenewals(
+  locks: Locks,
+  lease: Lease,
+  onRenewalResult: (error?: HoldfastError) => void,
+): void {
   const internals = clientInternals.get(locks);
   if (!internals || !isHeldLease(lease)) return;
   const { leaseState } = lease;
@@ -14,10 +18,10 @@ export function watchRenewals(locks: Locks, lease: Lease, onOutcome: (error?: Ho
     try {
       await extendPromise;
       renewalCount++;
-      onOutcome();
+      onRenewalResult();
     } catch (error) {
       // Ignore the failure if another renewal succeeded while this request was pending.
-      if (renewalCount === renewalCountBefore) onOutcome(toHoldfastError(error));
+      if (renewalCount === renewalCountBefore) onRenewalResult(toHoldfastError(error));
     }
   }
   leaseState.onEnd(internals.watchAttempt(leaseState.terms.claim.attempt, { onExtending }));

@@ -70,14 +70,14 @@ export function tokenFromProvider(getToken: GetToken, clock: Clock, timeoutMs: n
     return newToken;
   }
 
-  function fetchTokenShared(): Promise<string> {
+  function fetchTokenDeduplicated(): Promise<string> {
     // A hung provider must not block later requests.
     if (pendingFetch === undefined || clock.now() - fetchStartedAt > timeoutMs) {
       fetchStartedAt = clock.now();
-      const request = fetchToken(token !== undefined || tokenExpiresAt === 0).finally(() => {
-        if (pendingFetch === request) pendingFetch = undefined;
+      const tokenPromise = fetchToken(token !== undefined || tokenExpiresAt === 0).finally(() => {
+        if (pendingFetch === tokenPromise) pendingFetch = undefined;
       });
-      pendingFetch = request;
+      pendingFetch = tokenPromise;
     }
     return pendingFetch;
   }
@@ -89,10 +89,10 @@ export function tokenFromProvider(getToken: GetToken, clock: Clock, timeoutMs: n
     async get() {
       const now = clock.wall();
       if (token !== undefined && now < refreshAt) return token;
-      const nextToken = fetchTokenShared();
-      if (token === undefined || now >= tokenExpiresAt) return nextToken;
+      const nextTokenPromise = fetchTokenDeduplicated();
+      if (token === undefined || now >= tokenExpiresAt) return nextTokenPromise;
       // Use the old token while it is valid, since the provider may be slow, or fail.
-      nextToken.catch(() => {});
+      nextTokenPromise.catch(() => {});
       return token;
     },
     invalidate(rejectedToken) {
@@ -103,7 +103,7 @@ export function tokenFromProvider(getToken: GetToken, clock: Clock, timeoutMs: n
       return true;
     },
     replace: () =>
-      fetchTokenShared().then(
+      fetchTokenDeduplicated().then(
         () => true,
         () => false,
       ),
@@ -117,17 +117,17 @@ const CHECK_INTERVAL_MS = 2000;
 
 /**
  * Keeps the token fresh while the page has anything to release, even if it isn't sending requests. A closing page needs
- * a token to release its locks and has no time to fetch one. Call the returned function whenever `isNeeded` may have
+ * a token to release its locks and has no time to fetch one. Call the returned function whenever `isTokenNeeded` may have
  * become true.
  */
-export function tokenRefresher(tokens: TokenSource, clock: Clock, isNeeded: () => boolean): () => void {
-  let isScheduled = false;
+export function tokenRefresher(tokens: TokenSource, clock: Clock, isTokenNeeded: () => boolean): () => void {
+  let isRefreshScheduled = false;
   function scheduleRefresh(): void {
-    if (isScheduled) return;
-    isScheduled = true;
+    if (isRefreshScheduled) return;
+    isRefreshScheduled = true;
     clock.setTimeout(() => {
-      isScheduled = false;
-      if (!isNeeded()) return;
+      isRefreshScheduled = false;
+      if (!isTokenNeeded()) return;
       tokens.get().catch(() => {});
       scheduleRefresh();
     }, CHECK_INTERVAL_MS);
@@ -140,14 +140,14 @@ export function tokenRefresher(tokens: TokenSource, clock: Clock, isNeeded: () =
  * values only schedule the next refresh.
  */
 function readJwtExpiry(token: string): { readonly expiresAt: number; readonly lifetimeMs: number } {
-  const UNKNOWN_MS = Number.POSITIVE_INFINITY;
+  const UNKNOWN_EXPIRY = Number.POSITIVE_INFINITY;
   try {
     const payload = (token.split(".")[1] ?? "").replaceAll("-", "+").replaceAll("_", "/");
     const { exp, iat } = JSON.parse(atob(payload)) as { exp?: unknown; iat?: unknown };
     if (typeof exp === "number") {
-      const lifetimeMs = typeof iat === "number" && iat < exp ? (exp - iat) * 1000 : UNKNOWN_MS;
+      const lifetimeMs = typeof iat === "number" && iat < exp ? (exp - iat) * 1000 : UNKNOWN_EXPIRY;
       return { expiresAt: exp * 1000, lifetimeMs };
     }
   } catch {}
-  return { expiresAt: UNKNOWN_MS, lifetimeMs: UNKNOWN_MS };
+  return { expiresAt: UNKNOWN_EXPIRY, lifetimeMs: UNKNOWN_EXPIRY };
 }

@@ -6,13 +6,13 @@ import type {
   AcquireRequest,
   ExtendAllRequest,
   ReleaseAllRequest,
-  RequestedKind,
+  RequestedLockKind,
 } from "./protocol-types.ts";
 import type { ServiceCall } from "./transport.ts";
 
 /** Limits on body size and list length, slightly below what the service accepts. */
 const MAX_BODY_BYTES = 16_000;
-const MAX_BATCH_ROWS = 100;
+const MAX_BATCH_SIZE = 100;
 const MAX_WATCHED_NAMES = 1000;
 
 export function lockPath(name: string, operation?: string): string {
@@ -39,7 +39,7 @@ function encodeComponent(name: string): string {
   }
 }
 
-function encodeKind({ kind, mode, capacity, weight }: Target): RequestedKind {
+function encodeLockKind({ kind, mode, capacity, weight }: Target): RequestedLockKind {
   if (kind === "semaphore") return { kind, permits: capacity, weight };
   return { kind: kind === "mutex" ? kind : mode === "shared" ? "read" : "write" };
 }
@@ -58,44 +58,48 @@ function attemptFields({ attempt, owner }: Claim, { ttlMs, metadata, lockDelayMs
 
 /** `waitedMs` is how long the attempt has waited so far, or `undefined` if the request doesn't join the queue. */
 export function acquireBody(
-  target: Target,
+  lockTarget: Target,
   claim: Claim,
-  terms: AttemptTerms,
+  attemptTerms: AttemptTerms,
   waitedMs: number | undefined,
 ): AcquireRequest {
-  const { channel, nonce, placeMs } = terms;
+  const { channel, nonce, placeMs } = attemptTerms;
   const waitFields =
     waitedMs === undefined || channel === undefined
       ? { waitMs: 0 }
       : { inQueue: { channel, nonce, forMs: placeMs, ...(waitedMs > 0 && { waitedMs }) } };
-  return { ...encodeKind(target), ...attemptFields(claim, terms), ...waitFields };
+  return { ...encodeLockKind(lockTarget), ...attemptFields(claim, attemptTerms), ...waitFields };
 }
 
 export function acquireAllBody(
   names: readonly string[],
   claim: Claim,
-  terms: AttemptTerms,
+  attemptTerms: AttemptTerms,
 ): AcquireAllRequest {
-  return { names: [...names], ...attemptFields(claim, terms), waitMs: 0 };
+  return { names: [...names], ...attemptFields(claim, attemptTerms), waitMs: 0 };
 }
 
-export function withdrawCalls(targets: readonly Target[], claim: Claim, terms: AttemptTerms): ServiceCall[] {
-  const [firstTarget] = targets;
-  if (targets.length > 1)
-    return toBatches(targets, MAX_BODY_BYTES - 2000).map((batch) => ({
+export function withdrawCalls(
+  lockTargets: readonly Target[],
+  claim: Claim,
+  attemptTerms: AttemptTerms,
+): ServiceCall[] {
+  const [firstLockTarget] = lockTargets;
+  if (lockTargets.length > 1)
+    return toBatches(lockTargets, MAX_BODY_BYTES - 2000).map((batch) => ({
       path: "v1/leases/withdraw",
       body: acquireAllBody(
         batch.map(({ name }) => name),
         claim,
-        terms,
+        attemptTerms,
       ),
     }));
-  if (!firstTarget) return [];
+  if (!firstLockTarget) return [];
   return [
     {
-      path: lockPath(firstTarget.name, "withdraw"),
-      body: acquireBody(firstTarget, claim, terms, 0),
-      name: firstTarget.name,
+      path: lockPath(firstLockTarget.name, "withdraw"),
+      body: acquireBody(firstLockTarget, claim, attemptTerms, 0),
+      name: firstLockTarget.name,
     },
   ];
 }
@@ -117,16 +121,18 @@ export function releaseCalls(
   });
 }
 
-export type ExtendRow = ExtendAllRequest["leases"][number];
+export type LeaseToExtend = ExtendAllRequest["leases"][number];
 
-export function extendCalls(rows: readonly ExtendRow[]): { call: ServiceCall; count: number }[] {
-  return toBatches(rows).map((leases) => ({
+export function extendCalls(
+  leasesToExtend: readonly LeaseToExtend[],
+): { call: ServiceCall; count: number }[] {
+  return toBatches(leasesToExtend).map((leases) => ({
     call: { path: "v1/leases/extend", body: { leases } satisfies ExtendAllRequest, name: leases[0]?.name },
     count: leases.length,
   }));
 }
 
-export function nameBatches(names: readonly string[]): string[][] {
+export function toNameBatches(names: readonly string[]): string[][] {
   return toBatches(names, MAX_BODY_BYTES - 500, MAX_WATCHED_NAMES);
 }
 
@@ -138,19 +144,19 @@ export function countBytes(body: object | string): number {
   return new TextEncoder().encode(JSON.stringify(body)).length;
 }
 
-function toBatches<Row extends object | string>(
-  rows: readonly Row[],
+function toBatches<Item extends object | string>(
+  items: readonly Item[],
   maxBytes: number = MAX_BODY_BYTES - 500,
-  maxRows: number = MAX_BATCH_ROWS,
-): Row[][] {
-  const batches: Row[][] = [];
+  maxBatchSize: number = MAX_BATCH_SIZE,
+): Item[][] {
+  const batches: Item[][] = [];
   let remainingBytes = 0;
-  for (const row of rows) {
-    const bytes = countBytes(row) + 1;
+  for (const item of items) {
+    const bytes = countBytes(item) + 1;
     const lastBatch = batches.at(-1);
-    if (lastBatch && bytes <= remainingBytes && lastBatch.length < maxRows) lastBatch.push(row);
+    if (lastBatch && bytes <= remainingBytes && lastBatch.length < maxBatchSize) lastBatch.push(item);
     else {
-      batches.push([row]);
+      batches.push([item]);
       remainingBytes = maxBytes;
     }
     remainingBytes -= bytes;

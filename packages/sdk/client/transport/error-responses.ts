@@ -65,9 +65,9 @@ export function problemError(
   responseText: string,
 ): HoldfastError {
   const nameSuffix = name === undefined ? "" : ` for ${JSON.stringify(name)}`;
-  const title = serviceTitleSuffix(problem);
-  const summary = `the lock service returned HTTP ${status}${title}${nameSuffix}`;
-  const cloudflareReason = title === "" && describeCloudflareError(responseText);
+  const titleSuffix = serviceTitleSuffix(problem);
+  const summary = `the lock service returned HTTP ${status}${titleSuffix}${nameSuffix}`;
+  const cloudflareReason = titleSuffix === "" && describeCloudflareError(responseText);
   if (cloudflareReason)
     return new HoldfastError(
       status === 401 || status === 403 ? "unauthorized" : "refused",
@@ -86,9 +86,9 @@ export function problemError(
   if (status === 422)
     return new HoldfastError(
       "invalid-argument",
-      `the lock service rejected the request${nameSuffix}: ${describeProblem(problem) || `HTTP 422${title}.`}`,
+      `the lock service rejected the request${nameSuffix}: ${describeProblem(problem) || `HTTP 422${titleSuffix}.`}`,
     );
-  if (title !== "" && problem.code !== "not-found")
+  if (titleSuffix !== "" && problem.code !== "not-found")
     return problem.code === "under-replicated"
       ? new UnacknowledgedError("unavailable", `${summary}.`)
       : refusedError(summary, problem);

@@ -31,7 +31,7 @@ function readLease({ status, body }: ServiceResponse): LeaseBody | undefined {
   return isValid ? lease : undefined;
 }
 
-function readBusyFields({ body }: ServiceResponse) {
+function readBusyLockFields({ body }: ServiceResponse) {
   const { freeInMs = 0, heldForMs = 0, position = 0, storeTime } = body;
   if (!isInteger(freeInMs) || !isInteger(heldForMs) || !isInteger(storeTime)) return undefined;
   return { freeInMs, heldForMs, place: position, serverNow: storeTime };
@@ -44,20 +44,21 @@ export function readAcquire(response: ServiceResponse): AcquireReply | undefined
     return { status: "granted", fence, remainingMs, owner, serverNow };
   }
   if (response.status === 202) {
-    const queued = response.body.queued as QueuedAnswer["queued"] | undefined;
-    if (!queued || !isInteger(queued.position, 1) || !isInteger(queued.storeTime)) return undefined;
-    const { freeInMs, heldForMs, position: place, storeTime: serverNow } = queued;
+    const queueEntry = response.body.queued as QueuedAnswer["queued"] | undefined;
+    if (!queueEntry || !isInteger(queueEntry.position, 1) || !isInteger(queueEntry.storeTime))
+      return undefined;
+    const { freeInMs, heldForMs, position: place, storeTime: serverNow } = queueEntry;
     return isInteger(freeInMs) && isInteger(heldForMs)
       ? { status: "queued", freeInMs, heldForMs, place, serverNow }
       : undefined;
   }
   const { code, retryInMs } = response.body;
   if (code === "attempt-ended") return { status: "ended" };
-  const busyFields = code === "held" || code === "queue-full" ? readBusyFields(response) : undefined;
+  const busyLockFields = code === "held" || code === "queue-full" ? readBusyLockFields(response) : undefined;
   // Multi-node locks have no queue, so the service says when to retry. This attempt's earlier requests may have left
   // votes on some nodes. `unsettled` makes the caller withdraw those votes if it gives up.
   const retryFields = isInteger(retryInMs) && { retryInMs, unsettled: true };
-  return busyFields && { status: code === "held" ? "held" : "full", ...busyFields, ...retryFields };
+  return busyLockFields && { status: code === "held" ? "held" : "full", ...busyLockFields, ...retryFields };
 }
 
 /** Returns the hash that identifies the waiter in inspections. */
@@ -75,9 +76,9 @@ export function readAcquireAll(response: ServiceResponse, lockCount: number): Ac
   }
   const { code, blocked } = response.body;
   if (code === "attempt-ended") return { status: "ended" };
-  const busyFields =
-    code === "held" && isInteger(blocked, 0, lockCount - 1) ? readBusyFields(response) : undefined;
-  return busyFields && { status: "held", blocked: blocked as number, ...busyFields };
+  const busyLockFields =
+    code === "held" && isInteger(blocked, 0, lockCount - 1) ? readBusyLockFields(response) : undefined;
+  return busyLockFields && { status: "held", blocked: blocked as number, ...busyLockFields };
 }
 
 export function readConvert({ body }: ServiceResponse): ConvertReply | undefined {

@@ -13,13 +13,13 @@ interface AcquireParams {
   waitMs?: number;
 }
 
-export interface RequestedKind {
+export interface RequestedLockKind {
   kind: "mutex" | "read" | "write" | "semaphore";
   permits?: number;
   weight?: number;
 }
 
-export interface AcquireRequest extends RequestedKind, AcquireParams {
+export interface AcquireRequest extends RequestedLockKind, AcquireParams {
   inQueue?: { channel: string; nonce: string; forMs: number; waitedMs?: number };
 }
 

@@ -76,10 +76,10 @@ export function createTransport({
    */
   let isServiceUnreachable = false;
 
-  const buildHeaders = (token: string, call: ServiceCall): Record<string, string> => ({
+  const buildHeaders = (token: string, serviceCall: ServiceCall): Record<string, string> => ({
     authorization: `Bearer ${token}`,
     ...(tenant !== undefined && { "holdfast-tenant": tenant }),
-    ...(call.body && { "content-type": "application/json" }),
+    ...(serviceCall.body && { "content-type": "application/json" }),
   });
 
   function resolveUrl({ path }: ServiceCall): string {
@@ -90,8 +90,8 @@ export function createTransport({
     return url + path;
   }
 
-  const post = (call: ServiceCall, init: RequestInit) =>
-    fetch(resolveUrl(call), { ...buildPostInit(call), ...init });
+  const post = (serviceCall: ServiceCall, init: RequestInit) =>
+    fetch(resolveUrl(serviceCall), { ...buildPostInit(serviceCall), ...init });
 
   async function getTokenWithin(timeLimitMs: number, { signal }: RunOptions): Promise<string | TryFailure> {
     const token = ready ? ready.then(() => tokens.get()) : tokens.get();
@@ -112,28 +112,28 @@ export function createTransport({
   }
 
   async function tryOnce<T>(
-    call: ServiceCall,
+    serviceCall: ServiceCall,
     options: RunOptions,
     readResponse: (response: ServiceResponse) => T | undefined,
     timeLimitMs: number,
     mayRefreshToken: boolean,
   ): Promise<TryOutcome<T>> {
     const startedAt = clock.now();
-    const requestUrl = resolveUrl(call);
+    const requestUrl = resolveUrl(serviceCall);
     const token = await getTokenWithin(timeLimitMs, options);
     if (typeof token !== "string") return token;
     options.onSend?.();
-    const leftMs = () => timeLimitMs - (clock.now() - startedAt);
-    const requestBody = call.body && JSON.stringify(call.body);
-    const method = call.method ?? "POST";
+    const getRemainingMs = () => timeLimitMs - (clock.now() - startedAt);
+    const requestBody = serviceCall.body && JSON.stringify(serviceCall.body);
+    const method = serviceCall.method ?? "POST";
     const send: typeof fetch = (input, init) => fetch(input, { ...init, method, body: requestBody ?? null });
     const httpResult = await exchange(
       clock,
       send,
       requestUrl,
-      buildHeaders(token, call),
+      buildHeaders(token, serviceCall),
       requestBody ?? "",
-      leftMs(),
+      getRemainingMs(),
       options,
     );
     if ("retry" in httpResult) return httpResult;
@@ -142,13 +142,13 @@ export function createTransport({
     const { status, headers, text } = httpResult;
     const body = parseJson(text) ?? {};
     // On a 403 for a lock, try a fresh token. It may grant access that this token lacks, such as to a new document.
-    const isLockForbidden = status === 403 && call.name !== undefined;
+    const isLockForbidden = status === 403 && serviceCall.name !== undefined;
     const hasNextToken = isLockForbidden
-      ? mayRefreshToken && (await raceTimeout(clock, leftMs(), tokens.replace(), options.signal))
+      ? mayRefreshToken && (await raceTimeout(clock, getRemainingMs(), tokens.replace(), options.signal))
       : status === 401 && tokens.invalidate(token);
     if (hasNextToken && mayRefreshToken)
       // Skip `onSend` for the retry, because the rejected request had no effect and leaves nothing to withdraw.
-      return tryOnce(call, { ...options, onSend() {} }, readResponse, leftMs(), false);
+      return tryOnce(serviceCall, { ...options, onSend() {} }, readResponse, getRemainingMs(), false);
     if (isTemporaryFailure(status, body))
       return {
         retry: "status",
@@ -168,7 +168,7 @@ export function createTransport({
         text: withExplanation(`a different server responded (HTTP ${status})`, explanationOf(body, text)),
         isOutage: true,
       };
-    throw problemError(status, body, call.name, text);
+    throw problemError(status, body, serviceCall.name, text);
   }
 
   return {
@@ -179,7 +179,7 @@ export function createTransport({
      * method rejects with the same errors as a store's `run`.
      */
     async call<T>(
-      call: ServiceCall,
+      serviceCall: ServiceCall,
       options: RunOptions,
       readResponse: (response: ServiceResponse) => T | undefined,
     ): Promise<T> {
@@ -189,7 +189,7 @@ export function createTransport({
       let mayBeCorsBlocked = false;
       try {
         const result = await withRetries(clock, retry, timeoutMs, runOptions, async (timeLimitMs) => {
-          const outcome = await tryOnce(call, runOptions, readResponse, timeLimitMs, true);
+          const outcome = await tryOnce(serviceCall, runOptions, readResponse, timeLimitMs, true);
           mayBeCorsBlocked = !isOriginAllowed && "retry" in outcome && outcome.retry === "network";
           return outcome;
         });
@@ -207,30 +207,33 @@ export function createTransport({
         );
       }
     },
-    async open(call: ServiceCall, signal: AbortSignal): Promise<Response> {
-      for (let tries = 1; ; tries++) {
+    async open(serviceCall: ServiceCall, signal: AbortSignal): Promise<Response> {
+      for (let tryCount = 1; ; tryCount++) {
         const token = await getTokenWithin(timeoutMs, { signal });
         if (typeof token !== "string") throw new Error(token.text);
-        const headers = { ...buildHeaders(token, call), accept: "text/event-stream" };
-        const response = await post(call, { headers, signal });
+        const headers = { ...buildHeaders(token, serviceCall), accept: "text/event-stream" };
+        const response = await post(serviceCall, { headers, signal });
         hasServiceResponded ||=
           response.headers.get("content-type")?.startsWith("text/event-stream") === true;
-        if (response.status !== 401 || !tokens.invalidate(token) || tries > 1) return response;
+        if (response.status !== 401 || !tokens.invalidate(token) || tryCount > 1) return response;
         await response.body?.cancel();
       }
     },
     /** Returns `fetch` arguments for another thread, or `undefined` if there's no token or `fetch` is custom. */
-    prepare(call: ServiceCall): { readonly url: string; readonly init: RequestInit } | undefined {
+    prepare(serviceCall: ServiceCall): { readonly url: string; readonly init: RequestInit } | undefined {
       const token = tokens.current;
       if (token === undefined || fetch !== platformFetch) return undefined;
-      return { url: resolveUrl(call), init: { ...buildPostInit(call), headers: buildHeaders(token, call) } };
+      return {
+        url: resolveUrl(serviceCall),
+        init: { ...buildPostInit(serviceCall), headers: buildHeaders(token, serviceCall) },
+      };
     },
     /** Sends a request that outlives the page, if a token is available. Failures are ignored. */
-    async beacon(call: ServiceCall): Promise<void> {
+    async beacon(serviceCall: ServiceCall): Promise<void> {
       const token = tokens.current;
       if (token === undefined) return;
       try {
-        await post(call, { headers: buildHeaders(token, call), keepalive: true });
+        await post(serviceCall, { headers: buildHeaders(token, serviceCall), keepalive: true });
       } catch {}
     },
   };

@@ -1,7 +1,7 @@
 import { systemClock } from "../../core/clock.ts";
 import type { Clock, Locks } from "../../core/index.ts";
 import { clientInternals } from "../client-internals.ts";
-import { nameBatches } from "../transport/build-requests.ts";
+import { toNameBatches } from "../transport/build-requests.ts";
 import { parseJson, type ServiceResponse } from "../transport/transport.ts";
 import { isWireLockState, type WireLockState } from "./watched-lock.ts";
 
@@ -16,7 +16,7 @@ export interface LockStateSource {
   /** Reports the initial states, calls `onOpen`, then reports each change. Resolves when the stream ends. */
   follow?(
     names: readonly string[],
-    events: { onState(state: WireLockState): void; onOpen(): void },
+    events: { onState(lockState: WireLockState): void; onOpen(): void },
     signal: AbortSignal,
   ): Promise<void>;
 }
@@ -32,15 +32,15 @@ export function createLockStateSource(locks: Locks): LockStateSource {
     replaceToken,
     async read(names, signal) {
       const readBatch = (names: readonly string[]) =>
-        transport.call({ path: "v1/watch/once", body: { names } }, { signal }, readStates);
-      return (await Promise.all(nameBatches(names).map(readBatch))).flat();
+        transport.call({ path: "v1/watch/once", body: { names } }, { signal }, readLockStates);
+      return (await Promise.all(toNameBatches(names).map(readBatch))).flat();
     },
     async follow(names, { onState, onOpen }, signal) {
       // Fall back to polling if the names don't fit in one request.
-      if (nameBatches(names).length > 1) return;
+      if (toNameBatches(names).length > 1) return;
       const onEvent = (type: string, data: string) => {
-        const state = type === "state" && parseJson(data);
-        if (isWireLockState(state)) onState(state);
+        const lockState = type === "state" && parseJson(data);
+        if (isWireLockState(lockState)) onState(lockState);
         if (type === "open") onOpen();
       };
       await stream.watch(names, onEvent, signal);
@@ -48,7 +48,7 @@ export function createLockStateSource(locks: Locks): LockStateSource {
   };
 }
 
-function readStates({ body: { states } }: ServiceResponse): WireLockState[] | undefined {
+function readLockStates({ body: { states } }: ServiceResponse): WireLockState[] | undefined {
   return Array.isArray(states) && states.every(isWireLockState) ? states : undefined;
 }
 

@@ -22,31 +22,31 @@ interface WatchSubscription {
 }
 
 export class LockWatcher {
-  readonly #source: LockStateSource;
-  readonly #watches = new Set<WatchSubscription>();
-  readonly #states = new Map<string, WatchedLock>();
+  readonly #lockStateSource: LockStateSource;
+  readonly #subscriptions = new Set<WatchSubscription>();
+  readonly #lockStates = new Map<string, WatchedLock>();
   #names: readonly string[] = [];
-  #controller: AbortController | undefined;
+  #watchLoopController: AbortController | undefined;
   #isStreaming = false;
   #pollIntervalMs = MIN_POLL_INTERVAL_MS;
 
-  constructor(source: LockStateSource) {
-    this.#source = source;
-    source.onClose(() => this.#restart());
+  constructor(lockStateSource: LockStateSource) {
+    this.#lockStateSource = lockStateSource;
+    lockStateSource.onClose(() => this.#restart());
   }
 
   /** Returns the same object until the state changes, or `undefined` before the first response. */
   get(name: string): WatchedLock | undefined {
-    return this.#states.get(name);
+    return this.#lockStates.get(name);
   }
 
   /** Returns an unsubscribe function. */
   add(names: readonly string[], onChange: () => void): () => void {
-    const watch = { names, onChange };
-    this.#watches.add(watch);
+    const subscription = { names, onChange };
+    this.#subscriptions.add(subscription);
     this.#updateNames();
     return () => {
-      this.#watches.delete(watch);
+      this.#subscriptions.delete(subscription);
       this.#updateNames();
     };
   }
@@ -57,7 +57,7 @@ export class LockWatcher {
   };
 
   #updateNames(): void {
-    const names = new Set([...this.#watches].flatMap(({ names }) => names));
+    const names = new Set([...this.#subscriptions].flatMap(({ names }) => names));
     if (names.size === this.#names.length && this.#names.every((name) => names.has(name))) return;
     this.#names = [...names];
     const method = names.size > 0 ? "addEventListener" : "removeEventListener";
@@ -67,67 +67,67 @@ export class LockWatcher {
   }
 
   #restart(): void {
-    this.#controller?.abort();
-    this.#controller = new AbortController();
-    polyfillSignal(this.#controller.signal);
+    this.#watchLoopController?.abort();
+    this.#watchLoopController = new AbortController();
+    polyfillSignal(this.#watchLoopController.signal);
     this.#isStreaming = false;
     this.#pollIntervalMs = MIN_POLL_INTERVAL_MS;
-    if (this.#names.length === 0) this.#states.clear();
-    else if (this.#source.isClosed()) this.#resetStates();
+    if (this.#names.length === 0) this.#lockStates.clear();
+    else if (this.#lockStateSource.isClosed()) this.#resetStates();
     // `#run` only rejects on abort.
-    else this.#runWatchLoop(this.#names, this.#controller.signal).catch(() => {});
+    else this.#runWatchLoop(this.#names, this.#watchLoopController.signal).catch(() => {});
   }
 
   /**
    * Resets every state to `unknown` after the client closes, so the page's next user can't see the last user's data.
    */
   #resetStates(): void {
-    for (const name of [...this.#states.keys(), ...this.#names]) this.#setState(unknownLock(name));
+    for (const name of [...this.#lockStates.keys(), ...this.#names]) this.#setState(unknownLock(name));
   }
 
   async #runWatchLoop(names: readonly string[], signal: AbortSignal): Promise<void> {
-    const { clock } = this.#source;
+    const { clock } = this.#lockStateSource;
     await sleep(clock, DEBOUNCE_MS, signal);
     // Drop unwatched states, which would go stale.
-    for (const name of this.#states.keys()) if (!names.includes(name)) this.#states.delete(name);
+    for (const name of this.#lockStates.keys()) if (!names.includes(name)) this.#lockStates.delete(name);
     for (;;) {
-      const hadStream = await this.#readStream(names, signal);
-      const error = hadStream ? undefined : await this.#pollStates(names, signal);
+      const didStreamOpen = await this.#readStream(names, signal);
+      const error = didStreamOpen ? undefined : await this.#pollStates(names, signal);
       // Retrying can't fix a missing scope.
       if (error && !mayBeTemporary(error)) return;
       this.#pollIntervalMs = Math.min(this.#pollIntervalMs * 2, MAX_POLL_INTERVAL_MS);
-      await sleep(clock, hadStream ? MIN_POLL_INTERVAL_MS : this.#pollIntervalMs, signal);
+      await sleep(clock, didStreamOpen ? MIN_POLL_INTERVAL_MS : this.#pollIntervalMs, signal);
     }
   }
 
   /** Returns whether a stream opened. */
   async #readStream(names: readonly string[], signal: AbortSignal): Promise<boolean> {
     const receivedNames = new Set<string>();
-    const onState = (state: WireLockState) => {
-      receivedNames.add(state.name);
-      this.#setState(toWatchedLock(state));
+    const onState = (lockState: WireLockState) => {
+      receivedNames.add(lockState.name);
+      this.#setState(toWatchedLock(lockState));
     };
     const onOpen = () => {
       this.#isStreaming = true;
       this.#markUnauthorized(names, receivedNames);
     };
-    await this.#source.follow?.(names, { onState, onOpen }, signal);
+    await this.#lockStateSource.follow?.(names, { onState, onOpen }, signal);
     signal.throwIfAborted();
-    const hadStream = this.#isStreaming;
+    const didStreamOpen = this.#isStreaming;
     this.#isStreaming = false;
-    return hadStream;
+    return didStreamOpen;
   }
 
   async #pollStates(names: readonly string[], signal: AbortSignal): Promise<HoldfastError | undefined> {
     try {
-      const states = await this.#source.read(names, signal);
+      const lockStates = await this.#lockStateSource.read(names, signal);
       signal.throwIfAborted();
-      for (const state of states) this.#setState(toWatchedLock(state));
-      this.#markUnauthorized(names, new Set(states.map(({ name }) => name)));
+      for (const lockState of lockStates) this.#setState(toWatchedLock(lockState));
+      this.#markUnauthorized(names, new Set(lockStates.map(({ name }) => name)));
       return undefined;
-    } catch (thrown) {
+    } catch (caughtError) {
       signal.throwIfAborted();
-      const error = toHoldfastError(thrown);
+      const error = toHoldfastError(caughtError);
       for (const name of names) this.#setState(unknownLock(name, error));
       return error;
     }
@@ -135,25 +135,29 @@ export class LockWatcher {
 
   #markUnauthorized(names: readonly string[], receivedNames: ReadonlySet<string>): void {
     const deniedNames = names.filter((name) => !receivedNames.has(name));
-    const hasNewDenial = deniedNames.some((name) => this.#states.get(name)?.error?.code !== "unauthorized");
+    const hasNewDenial = deniedNames.some(
+      (name) => this.#lockStates.get(name)?.error?.code !== "unauthorized",
+    );
     for (const name of deniedNames) {
       const text = `the token can't access ${JSON.stringify(name)}: check its allowed prefixes and names.`;
       this.#setState(unknownLock(name, new HoldfastError("unauthorized", text)));
     }
     // Try a fresh token, which may grant access that this token lacks, such as to a newly created document.
-    if (hasNewDenial) void this.#source.replaceToken().then((hasNewToken) => hasNewToken && this.#restart());
+    if (hasNewDenial)
+      void this.#lockStateSource.replaceToken().then((hasNewToken) => hasNewToken && this.#restart());
   }
 
-  #setState(state: WatchedLock): void {
-    const previousState = this.#states.get(state.name);
-    if (previousState && serialize(previousState) === serialize(state)) return;
-    this.#states.set(state.name, state);
+  #setState(lockState: WatchedLock): void {
+    const previousLockState = this.#lockStates.get(lockState.name);
+    if (previousLockState && serialize(previousLockState) === serialize(lockState)) return;
+    this.#lockStates.set(lockState.name, lockState);
     this.#pollIntervalMs = MIN_POLL_INTERVAL_MS;
-    for (const { names, onChange } of [...this.#watches]) if (names.includes(state.name)) onChange();
+    for (const { names, onChange } of [...this.#subscriptions])
+      if (names.includes(lockState.name)) onChange();
   }
 }
 
-const serialize = ({ error, ...state }: WatchedLock) => JSON.stringify([state, error?.code]);
+const serialize = ({ error, ...lockState }: WatchedLock) => JSON.stringify([lockState, error?.code]);
 
 const watchers = /* @__PURE__ */ new WeakMap<Locks, LockWatcher>();
 

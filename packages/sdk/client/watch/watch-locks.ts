@@ -31,14 +31,14 @@ export function watchLocks(
   if (typeof onChange !== "function") throw invalid("watchLocks needs an onChange callback.");
   const watchedNames = [...names];
   const watcher = watcherOf(client);
-  let isScheduled = false;
+  let isCallbackScheduled = false;
   let isWatchStopped = false;
   // The microtask batches simultaneous changes and isolates other watches from `onChange` errors.
   const scheduleOnChange = () => {
-    if (isScheduled) return;
-    isScheduled = true;
+    if (isCallbackScheduled) return;
+    isCallbackScheduled = true;
     queueMicrotask(() => {
-      isScheduled = false;
+      isCallbackScheduled = false;
       if (!isWatchStopped) onChange(watchedNames.map((name) => watcher.get(name) ?? unknownLock(name)));
     });
   };

@@ -26,12 +26,12 @@ export class Lock {
   held: HeldLock;
 
   /** @internal Created by `Redlock`. */
-  constructor(redlock: Redlock, held: HeldLock, retryCount: number) {
+  constructor(redlock: Redlock, heldLock: HeldLock, retryCount: number) {
     this.redlock = redlock;
-    this.resource = held.resources;
-    this.attempts = held.attempts.length;
+    this.resource = heldLock.resources;
+    this.attempts = heldLock.attempts.length;
     this.attemptsRemaining = retryCount - this.attempts;
-    this.held = held;
+    this.held = heldLock;
   }
 
   /** The owner token on one of the servers. Keep it secret. */
@@ -149,7 +149,7 @@ export class Redlock extends ErrorEmitter<"clientError"> {
     const resources = [resource].flat();
     const retryCount = options.retryCount ?? this.retryCount;
     const lockPromise = this.#redlock.acquire(resources, ttl, options).then(
-      (held) => new Lock(this, held, retryCount),
+      (heldLock) => new Lock(this, heldLock, retryCount),
       (error) =>
         throwLockError(`Exceeded ${retryCount} attempts to lock the resource "${resources}".`, error),
     );
@@ -178,8 +178,8 @@ export class Redlock extends ErrorEmitter<"clientError"> {
    */
   extend(lock: Lock, ttl: number, callback?: Callback<Lock>): Promise<Lock> {
     const extendPromise = this.#redlock.extend(lock.held, ttl).then(
-      (held) => {
-        lock.held = held;
+      (heldLock) => {
+        lock.held = heldLock;
         return lock;
       },
       (error) => throwLockError(`Cannot extend lock on resource "${lock.resource}".`, error),

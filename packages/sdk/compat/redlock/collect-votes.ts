@@ -19,16 +19,16 @@ export function majoritySize(clients: ReadonlySet<Client>): number {
  */
 export function collectVotes(
   clients: ReadonlySet<Client>,
-  request: (client: Client) => Promise<void>,
+  requestVote: (client: Client) => Promise<void>,
   onRejection: (error: Error) => void,
 ): Promise<VoteResult> {
   const membershipSize = clients.size;
   const quorumSize = majoritySize(clients);
   const votesFor = new Set<Client>();
   const votesAgainst = new Map<Client, Error>();
-  const recordRejection = (client: Client, thrown: Error) => {
-    const isBusy = hasCode(thrown, "timeout");
-    const error = isBusy ? new ResourceLockedError(thrown.message, { cause: thrown }) : thrown;
+  const recordRejection = (client: Client, caughtError: Error) => {
+    const isBusy = hasCode(caughtError, "timeout");
+    const error = isBusy ? new ResourceLockedError(caughtError.message, { cause: caughtError }) : caughtError;
     votesAgainst.set(client, error);
     onRejection(error);
   };
@@ -42,7 +42,7 @@ export function collectVotes(
           resolveStats({ membershipSize, quorumSize, votesFor, votesAgainst });
       };
       for (const client of clients)
-        request(client)
+        requestVote(client)
           .then(
             () => void votesFor.add(client),
             (error) => recordRejection(client, error),

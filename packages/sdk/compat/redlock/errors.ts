@@ -40,12 +40,13 @@ export class ExecutionError extends HoldfastError {
  *
  * @throws the underlying error if most failures came from outside this library.
  */
-export function failedVoteError(reasons: readonly Error[], attempts: AttemptStats): ExecutionError {
-  const codes = reasons.map((error) => (error instanceof HoldfastError ? error.code : "foreign"));
-  const isMajority = (code: unknown) => 2 * codes.filter((other) => other === code).length > codes.length;
-  if (isMajority("foreign")) throw reasons[codes.indexOf("foreign")];
+export function failedVoteError(voteErrors: readonly Error[], attempts: AttemptStats): ExecutionError {
+  const codes = voteErrors.map((error) => (error instanceof HoldfastError ? error.code : "foreign"));
+  const isMajority = (code: unknown) =>
+    2 * codes.filter((otherCode) => otherCode === code).length > codes.length;
+  if (isMajority("foreign")) throw voteErrors[codes.indexOf("foreign")];
   const code = codes.find(isMajority) as ErrorCode | undefined;
-  const [cause] = reasons;
+  const [cause] = voteErrors;
   const message =
     code === "timeout" ? BUSY_MESSAGE : `failed to reach a quorum: ${cause?.message ?? "timed out."}`;
   return new ExecutionError(code ?? "unavailable", message, attempts, { cause });

@@ -41,9 +41,9 @@ export class Holding {
 
   /** Keeps a Node process alive until the returned function is called. */
   stay(): () => void {
-    const keepAliveStops = [...this.#leases.values()].map(keepAlive);
+    const stopKeepAliveFns = [...this.#leases.values()].map(keepAlive);
     return () => {
-      for (const stop of keepAliveStops) stop();
+      for (const stop of stopKeepAliveFns) stop();
     };
   }
 

@@ -165,11 +165,11 @@ export class Redlock extends ErrorEmitter<"error"> {
    * unavailable. If `retryWhenBusy` is set, it retries after any failed vote.
    */
   async #retryVote(
-    overrides: Partial<Settings> | undefined,
+    settingOverrides: Partial<Settings> | undefined,
     retryWhenBusy: boolean,
     tryOnce: (remainingWaitMs: number) => Promise<VoteResult>,
   ): Promise<AttemptStats> {
-    const settings = parseSettings(overrides, this.settings);
+    const settings = parseSettings(settingOverrides, this.settings);
     const { retryCount } = settings;
     const startedAt = systemClock.now();
     const getRemainingWaitMs = () => Math.max(totalWaitMs(settings) - (systemClock.now() - startedAt), 0);
@@ -187,8 +187,8 @@ export class Redlock extends ErrorEmitter<"error"> {
     }
   }
 
-  #vote(request: (client: Client) => Promise<void>): Promise<VoteResult> {
-    return collectVotes(this.clients, request, (error) => this.emit("error", error));
+  #vote(requestVote: (client: Client) => Promise<void>): Promise<VoteResult> {
+    return collectVotes(this.clients, requestVote, (error) => this.emit("error", error));
   }
 }
 

@@ -31,10 +31,15 @@ const DEFAULTS: Settings = {
 };
 
 /** @throws HoldfastError `invalid-argument` for an invalid setting. */
-export function parseSettings(input: Partial<Settings> = {}, defaults: Settings = DEFAULTS): Settings {
-  checkKnown(input, Object.keys(DEFAULTS), "setting");
-  const definedEntries = Object.entries(input).filter(([, value]) => value !== undefined && value !== null);
-  const settings = { ...defaults, ...Object.fromEntries(definedEntries) } as Settings;
+export function parseSettings(
+  inputSettings: Partial<Settings> = {},
+  defaults: Settings = DEFAULTS,
+): Settings {
+  checkKnown(inputSettings, Object.keys(DEFAULTS), "setting");
+  const definedSettings = Object.entries(inputSettings).filter(
+    ([, value]) => value !== undefined && value !== null,
+  );
+  const settings = { ...defaults, ...Object.fromEntries(definedSettings) } as Settings;
   checkAtLeast("retryCount", settings.retryCount, -1);
   checkDelay("retryDelay", settings.retryDelay);
   checkDelay("retryJitter", settings.retryJitter);
@@ -48,6 +53,6 @@ export function totalWaitMs({ retryCount, retryDelay }: Settings): number {
 }
 
 /** Adds jitter so colliding clients don't retry simultaneously. */
-export function retryPauseMs({ retryDelay, retryJitter }: Settings, random: number): number {
-  return Math.max(0, retryDelay + (random * 2 - 1) * retryJitter);
+export function retryPauseMs({ retryDelay, retryJitter }: Settings, randomFraction: number): number {
+  return Math.max(0, retryDelay + (randomFraction * 2 - 1) * retryJitter);
 }

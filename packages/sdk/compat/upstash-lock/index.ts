@@ -1,7 +1,7 @@
 import { DAY_MS, MIN_TTL_MS } from "../../core/argument-limits.ts";
 import { sleep, systemClock } from "../../core/clock.ts";
 import { hasCode, invalid } from "../../core/errors.ts";
-import { createMutexesFor, type Mutexes } from "../../core/kinds/mutexes.ts";
+import { createMutexesForApi, type Mutexes } from "../../core/kinds/mutexes.ts";
 import type { Lease } from "../../core/lease/lease.ts";
 import { checkName } from "../../core/lock-names-and-keys.ts";
 import { checkKnown, checkMs } from "../../core/validate-arguments.ts";
@@ -91,7 +91,7 @@ export class Lock {
    */
   constructor({ id, redis, lease, retry }: LockCreateConfig) {
     checkName(toLockName(id));
-    this.#locks = resolveLocks("Lock", redis, createMutexesFor);
+    this.#locks = resolveLocks("Lock", redis, createMutexesForApi);
     this.id = id;
     this.#settings = parseSettings({ lease, retry }, DEFAULTS);
   }
@@ -164,13 +164,13 @@ export class Lock {
 
 async function withRetries<T>(fn: () => Promise<T>): Promise<T> {
   const startedAt = systemClock.now();
-  for (let tries = 0; ; tries++) {
+  for (let retryCount = 0; ; retryCount++) {
     try {
       return await fn();
     } catch (error) {
       if (!hasCode(error, "unavailable") || systemClock.now() - startedAt >= RETRY_WINDOW_MS) throw error;
     }
-    await sleep(systemClock, 50 * Math.exp(tries));
+    await sleep(systemClock, 50 * Math.exp(retryCount));
   }
 }
 

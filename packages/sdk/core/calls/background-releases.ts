@@ -4,7 +4,7 @@ import type { Lease } from "../lease/lease.ts";
 import { isWorkerd } from "../request-scope.ts";
 
 /** Workers poll for a release to finish, because one request can't await another's promises. */
-const POLL_MS = 2;
+const POLL_INTERVAL_MS = 2;
 
 interface PendingRelease {
   readonly name: string;
@@ -28,41 +28,45 @@ export class BackgroundReleases {
   start(lease: Lease): void {
     // Start now instead of waiting for an earlier release of this lock. In a Worker, the current request could end
     // before that earlier release finishes.
-    const remove = () => this.#remove(release);
+    const remove = () => this.#remove(pendingRelease);
     const { name } = lease;
-    const release: PendingRelease = {
+    const pendingRelease: PendingRelease = {
       name,
       startedAt: this.#clock.now(),
       ended: releaseAfterCallback(lease).then(remove, remove),
     };
     this.#releasesByName.set(
       name,
-      (this.#releasesByName.get(name) ?? new Set<PendingRelease>()).add(release),
+      (this.#releasesByName.get(name) ?? new Set<PendingRelease>()).add(pendingRelease),
     );
   }
 
-  after<T>(names: readonly string[], signal: AbortSignal | undefined, call: () => Promise<T>): Promise<T> {
+  after<T>(
+    names: readonly string[],
+    signal: AbortSignal | undefined,
+    sendRequest: () => Promise<T>,
+  ): Promise<T> {
     const releases = names.flatMap((name) => [...(this.#releasesByName.get(name) ?? [])]);
-    return releases.length === 0 ? call() : this.#awaitReleases(releases, signal).then(call);
+    return releases.length === 0 ? sendRequest() : this.#awaitReleases(releases, signal).then(sendRequest);
   }
 
   async #awaitReleases(releases: readonly PendingRelease[], signal: AbortSignal | undefined): Promise<void> {
     const clock = this.#clock;
     if (isWorkerd()) {
-      const isPending = (release: PendingRelease) =>
-        this.#releasesByName.get(release.name)?.has(release) &&
-        clock.now() - release.startedAt < MAX_RELEASE_WAIT_MS;
-      while (releases.some(isPending)) await sleep(clock, POLL_MS, signal);
+      const isPending = (pendingRelease: PendingRelease) =>
+        this.#releasesByName.get(pendingRelease.name)?.has(pendingRelease) &&
+        clock.now() - pendingRelease.startedAt < MAX_RELEASE_WAIT_MS;
+      while (releases.some(isPending)) await sleep(clock, POLL_INTERVAL_MS, signal);
     } else
       await raceTimeout(clock, MAX_RELEASE_WAIT_MS, Promise.all(releases.map(({ ended }) => ended)), signal);
     // Forget these releases even if they haven't finished. If a Worker dropped one when its request ended, it would
     // never remove itself.
-    for (const release of releases) this.#remove(release);
+    for (const pendingRelease of releases) this.#remove(pendingRelease);
   }
 
-  #remove(release: PendingRelease): void {
-    const pendingReleases = this.#releasesByName.get(release.name);
-    if (pendingReleases?.delete(release) && pendingReleases.size === 0)
-      this.#releasesByName.delete(release.name);
+  #remove(pendingRelease: PendingRelease): void {
+    const pendingReleases = this.#releasesByName.get(pendingRelease.name);
+    if (pendingReleases?.delete(pendingRelease) && pendingReleases.size === 0)
+      this.#releasesByName.delete(pendingRelease.name);
   }
 }

@@ -10,7 +10,7 @@ const MB = 1_048_576;
  * A body is unclaimed if it has no reader after this long. Next.js neither reads nor cancels the response when its
  * client has disconnected, and that looks the same as a reader that's merely late.
  */
-const UNCLAIMED_AFTER_MS = 10_000;
+const READER_TIMEOUT_MS = 10_000;
 
 /** Every body can buffer this much, whatever the others are doing. */
 const GUARANTEED_BUFFER_BYTES = 65_536;
@@ -33,12 +33,12 @@ const bufferingBodies = /* @__PURE__ */ new Set<ReadAheadBudget>();
 export class ReadAheadBudget {
   readonly #startedAt = systemClock.now();
   #sourceEndedAt = Number.POSITIVE_INFINITY;
-  #lastAliveAt = 0;
+  #lastHeartbeatAt = 0;
   #memoryBytes = 0;
   #heartbeatTimer: unknown;
 
   isUnclaimed(body: ReadableStream): boolean {
-    return !body.locked && systemClock.now() - this.#startedAt >= UNCLAIMED_AFTER_MS;
+    return !body.locked && systemClock.now() - this.#startedAt >= READER_TIMEOUT_MS;
   }
 
   /** Counts `queue` toward the budget, and returns whether it may grow. */
@@ -46,11 +46,11 @@ export class ReadAheadBudget {
     if (queue.bytes < GUARANTEED_BUFFER_BYTES) return true;
     const isShortBody = queue.bytes < SHORT_BODY_BYTES;
     this.#memoryBytes = queue.memoryBytes;
-    this.#markAlive();
+    this.#recordHeartbeat();
     const hasRoom = isShortBody
       ? this.#isUsageBelow(
           isUnclaimed ? MEMORY_BUDGET_BYTES.shortAndUnclaimed : MEMORY_BUDGET_BYTES.short,
-          this.#lastAliveAt,
+          this.#lastHeartbeatAt,
         )
       : isUnclaimed &&
         queue.memoryBytes < MAX_LARGE_BODY_BYTES &&
@@ -75,17 +75,21 @@ export class ReadAheadBudget {
     if (bufferingBodies.delete(this)) systemClock.clearTimeout(this.#heartbeatTimer);
   }
 
-  #markAlive(): void {
-    this.#lastAliveAt = systemClock.now();
-    // Moving it to the end keeps the set ordered by `lastAliveAt`.
+  #recordHeartbeat(): void {
+    this.#lastHeartbeatAt = systemClock.now();
+    // Moving it to the end keeps the set ordered by `lastHeartbeatAt`.
     bufferingBodies.delete(this);
     for (const oldestBody of bufferingBodies.add(this)) {
-      if (this.#lastAliveAt - oldestBody.#lastAliveAt < STOP_COUNTING_AFTER_MS) break;
+      if (this.#lastHeartbeatAt - oldestBody.#lastHeartbeatAt < STOP_COUNTING_AFTER_MS) break;
       bufferingBodies.delete(oldestBody);
     }
     // Keep counting even if the source goes quiet.
     systemClock.clearTimeout(this.#heartbeatTimer);
-    this.#heartbeatTimer = backgroundTimer(systemClock, () => this.#markAlive(), STOP_COUNTING_AFTER_MS / 3);
+    this.#heartbeatTimer = backgroundTimer(
+      systemClock,
+      () => this.#recordHeartbeat(),
+      STOP_COUNTING_AFTER_MS / 3,
+    );
   }
 
   /** Whether the bodies whose sources hadn't ended by `activeSince` use less than `limitBytes`. */

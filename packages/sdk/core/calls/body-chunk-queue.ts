@@ -87,10 +87,10 @@ export class ChunkQueue {
   }
 
   #addEntry(data: Uint8Array, unread?: ChunkEntry["unread"]): void {
-    const entry: ChunkEntry = { data, size: chunkBytes(data), unread, next: undefined };
-    if (this.#lastEntry) this.#lastEntry.next = entry;
-    else this.#firstEntry = entry;
-    this.#lastEntry = entry;
-    this.memoryBytes += entry.size + ENTRY_OVERHEAD_BYTES;
+    const chunkEntry: ChunkEntry = { data, size: chunkBytes(data), unread, next: undefined };
+    if (this.#lastEntry) this.#lastEntry.next = chunkEntry;
+    else this.#firstEntry = chunkEntry;
+    this.#lastEntry = chunkEntry;
+    this.memoryBytes += chunkEntry.size + ENTRY_OVERHEAD_BYTES;
   }
 }

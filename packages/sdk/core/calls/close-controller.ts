@@ -38,15 +38,15 @@ export class CloseController {
   /** Runs a call that may wait, with a signal that also aborts when the client is closed. */
   async run<Options extends { readonly signal?: AbortSignal | undefined }, T>(
     options: Options,
-    call: (options: Options) => Promise<T>,
+    operation: (options: Options) => Promise<T>,
   ): Promise<T> {
     this.check();
     const { signal } = options;
-    if (!this.signal || signal === this.signal) return call(options);
-    if (!signal) return call({ ...options, signal: this.signal });
+    if (!this.signal || signal === this.signal) return operation(options);
+    if (!signal) return operation({ ...options, signal: this.signal });
     const combinedAbort = combineSignals(signal, this.signal);
     try {
-      return await call({ ...options, signal: combinedAbort.signal });
+      return await operation({ ...options, signal: combinedAbort.signal });
     } finally {
       combinedAbort.stop();
     }

@@ -85,24 +85,26 @@ export async function partsToCopy(
   // Node always decodes, except that older versions don't support zstd.
   if (isNode() && !encodingsOf(response).includes("zstd")) return { body, head };
 
-  const [inspectedBranch, remainingBranch] = body.tee();
-  const reader = inspectedBranch.getReader();
+  const [inspectedStream, returnedStream] = body.tee();
+  const reader = inspectedStream.getReader();
   const cancel = () => void reader.cancel().catch(() => {});
   const stopListening = onAbort(stopSignal, cancel);
-  const wasDecoded = await isDecoded(response, reader).catch(() => false);
+  const wasDecompressed = await isBodyDecompressed(response, reader).catch(() => false);
   stopListening();
   cancel();
-  return { body: remainingBranch, head: wasDecoded && !stopSignal.aborted ? head : response };
+  return { body: returnedStream, head: wasDecompressed && !stopSignal.aborted ? head : response };
 }
 
-async function isDecoded(
+async function isBodyDecompressed(
   response: Response,
   reader: ReadableStreamDefaultReader<Uint8Array>,
 ): Promise<boolean> {
   const isEventStream = /^text\/event-stream/i.test(response.headers.get("content-type") ?? "");
-  const firstRead = reader.read();
+  const firstReadPromise = reader.read();
   const firstChunk = (
-    await (isEventStream ? raceTimeout(systemClock, FIRST_EVENT_TIMEOUT_MS, firstRead, undefined) : firstRead)
+    await (isEventStream
+      ? raceTimeout(systemClock, FIRST_EVENT_TIMEOUT_MS, firstReadPromise, undefined)
+      : firstReadPromise)
   )?.value;
   const magicBytes = MAGIC_BYTES.get(encodingsOf(response).at(-1) ?? "");
   // For an empty body or an idle event stream, assume it was decoded.

@@ -49,73 +49,76 @@ export type RequestArguments<Options, T> =
   | [options: Options, fn: (lease: Lease) => T | Promise<T>];
 
 /** Throws if the name or weight is invalid. */
-export type CreateTarget = (weight: number | undefined) => Target;
+export type CreateLockTarget = (weight: number | undefined) => Target;
 
 interface ParsedCall {
   readonly target: Target;
   readonly options: ParsedOptions;
 }
 
-export function createLockMethods(context: ClientContext, createTarget: CreateTarget): LockVerbs {
+export function createLockMethods(
+  clientContext: ClientContext,
+  createLockTarget: CreateLockTarget,
+): LockVerbs {
   return {
-    acquire: (inputOptions) => acquireLock(context, createTarget, inputOptions),
-    tryAcquire: (inputOptions) => tryAcquireLock(context, createTarget, inputOptions),
+    acquire: (inputOptions) => acquireLock(clientContext, createLockTarget, inputOptions),
+    tryAcquire: (inputOptions) => tryAcquireLock(clientContext, createLockTarget, inputOptions),
     request: <T>(...args: RequestArguments<RequestOptions, T>) =>
-      requestLock(context, createTarget, args, "request(options, fn)"),
+      requestLock(clientContext, createLockTarget, args, "request(options, fn)"),
   };
 }
 
 export async function acquireLock(
-  context: ClientContext,
-  createTarget: CreateTarget,
+  clientContext: ClientContext,
+  createLockTarget: CreateLockTarget,
   inputOptions: AcquireOptions | undefined,
 ): Promise<Lease> {
   return await acquireOrNest(
-    context,
-    parseCall(context, createTarget, inputOptions, { isRequest: false }),
+    clientContext,
+    parseCall(clientContext, createLockTarget, inputOptions, { isRequest: false }),
     acquire,
   );
 }
 
 export async function tryAcquireLock(
-  context: ClientContext,
-  createTarget: CreateTarget,
+  clientContext: ClientContext,
+  createLockTarget: CreateLockTarget,
   inputOptions: TryAcquireOptions | undefined,
 ): Promise<Lease | null> {
   if (typeof inputOptions === "object" && inputOptions !== null) checkTryAcquireOptions(inputOptions);
   return await acquireOrNest(
-    context,
-    parseCall(context, createTarget, inputOptions, { isRequest: false }),
+    clientContext,
+    parseCall(clientContext, createLockTarget, inputOptions, { isRequest: false }),
     tryAcquire,
   );
 }
 
-/** `usage` is the call signature shown in error messages. */
+/** `usageText` is the call signature shown in error messages. */
 export async function requestLock<T>(
-  context: ClientContext,
-  createTarget: CreateTarget,
+  clientContext: ClientContext,
+  createLockTarget: CreateLockTarget,
   args: RequestArguments<RequestOptions, T>,
-  usage: string,
+  usageText: string,
 ): Promise<T> {
   const fn = args.at(-1);
-  if (typeof fn !== "function") throw invalid(`request needs a function as its last argument: ${usage}.`);
+  if (typeof fn !== "function") throw invalid(`request needs a function as its last argument: ${usageText}.`);
   const inputOptions = args.length > 1 ? (args[0] as RequestOptions) : undefined;
-  const call = parseCall(context, createTarget, inputOptions, { isRequest: true });
-  const releaseMode = parseReleaseMode(context, inputOptions?.release);
-  return await runToCompletion(context, async () =>
-    runUnderLease(context, await acquireOrNest(context, call, acquire), releaseMode, fn),
+  const parsedCall = parseCall(clientContext, createLockTarget, inputOptions, { isRequest: true });
+  const releaseMode = parseReleaseMode(clientContext, inputOptions?.release);
+  return await runToCompletion(clientContext, async () =>
+    runUnderLease(clientContext, await acquireOrNest(clientContext, parsedCall, acquire), releaseMode, fn),
   );
 }
 
 function parseCall(
   { defaults }: ClientContext,
-  createTarget: CreateTarget,
+  createLockTarget: CreateLockTarget,
   inputOptions: (AcquireOptions & { readonly weight?: number }) | undefined,
   { isRequest }: { readonly isRequest: boolean },
 ): ParsedCall {
   if (inputOptions !== undefined) checkObject(inputOptions, "option");
   const { weight, ...rest } = inputOptions ?? {};
-  const target = createTarget(weight);
+  const target = createLockTarget(weight);
   return {
     target,
     options: parseOptions(inputOptions && rest, defaults, isRequest, isRequest ? ["release"] : []),
@@ -124,29 +127,29 @@ function parseCall(
 
 /** `acquire` or `tryAcquire` from `queue/acquire.ts`. */
 export type AcquireFn<Result> = (
-  context: ClientContext["current"],
-  target: Target,
+  waitContext: ClientContext["current"],
+  lockTarget: Target,
   options: ParsedOptions,
 ) => Promise<Result>;
 
 function acquireOrNest<Result>(
-  context: ClientContext,
+  clientContext: ClientContext,
   { target, options }: ParsedCall,
   acquireFn: AcquireFn<Result>,
 ): Promise<Result | Lease> {
-  if (options.within === undefined) return acquireFromStore(context, target, options, acquireFn);
-  return createNestedLease(context.current.manager, options.within, target, options.signal);
+  if (options.within === undefined) return acquireFromStore(clientContext, target, options, acquireFn);
+  return createNestedLease(clientContext.current.manager, options.within, target, options.signal);
 }
 
 export function acquireFromStore<Result>(
-  context: ClientContext,
-  target: Target,
+  clientContext: ClientContext,
+  lockTarget: Target,
   options: ParsedOptions,
   acquireFn: AcquireFn<Result>,
 ): Promise<Result> {
-  return context.closeController.run(options, (callOptions) =>
-    context.backgroundReleases.after([target.name], callOptions.signal, () =>
-      acquireFn(context.current, target, callOptions),
+  return clientContext.closeController.run(options, (callOptions) =>
+    clientContext.backgroundReleases.after([lockTarget.name], callOptions.signal, () =>
+      acquireFn(clientContext.current, lockTarget, callOptions),
     ),
   );
 }

@@ -38,7 +38,7 @@ class SkippedError extends HoldfastError {
 
 /** The work piggybacks on every acquire request, because any of those requests could be the one that gets the lock. */
 export async function acquireWithPiggyback<T>(
-  context: ClientContext,
+  clientContext: ClientContext,
   name: string,
   options: ParsedOptions,
   acquireFn: AcquireFn<HeldLease | null>,
@@ -52,7 +52,7 @@ export async function acquireWithPiggyback<T>(
     return reply.lock;
   };
   try {
-    const lease = await acquireFromStore(context, mutex(name), { ...options, sendAcquire }, acquireFn);
+    const lease = await acquireFromStore(clientContext, mutex(name), { ...options, sendAcquire }, acquireFn);
     return { lease, work: work as T };
   } catch (error) {
     if (!(error instanceof SkippedError)) throw error;
@@ -81,15 +81,15 @@ export async function releaseWithPiggyback<T>(lease: Lease, send: SendPiggybackR
  * The context of each client whose store runs scripts. The key is the client's `close` function, because all copies of
  * a client share that function.
  */
-const contextsByClose = /* @__PURE__ */ new WeakMap<object, ClientContext>();
+const contextsByCloseMethod = /* @__PURE__ */ new WeakMap<object, ClientContext>();
 
 interface ClosableClient {
   close(): unknown;
 }
 
 /** Lets code that has only the public client send work through it. */
-export function registerPiggybackContext({ close }: ClosableClient, context: ClientContext): void {
-  contextsByClose.set(close, context);
+export function registerPiggybackContext({ close }: ClosableClient, clientContext: ClientContext): void {
+  contextsByCloseMethod.set(close, clientContext);
 }
 
 /**
@@ -97,7 +97,7 @@ export function registerPiggybackContext({ close }: ClosableClient, context: Cli
  * another copy of this package.
  */
 export function supportsPiggyback(locks: Partial<ClosableClient>): boolean {
-  return locks.close !== undefined && contextsByClose.has(locks.close);
+  return locks.close !== undefined && contextsByCloseMethod.has(locks.close);
 }
 
 /** Check `supportsPiggyback` first. */
@@ -108,11 +108,11 @@ export function tryAcquireWithPiggyback<T>(
   send: SendPiggybackAcquire<T>,
   mayCancel?: Promise<boolean>,
 ): Promise<PiggybackAcquireResult<T>> {
-  const context = contextsByClose.get(close) as ClientContext;
+  const clientContext = contextsByCloseMethod.get(close) as ClientContext;
   return acquireWithPiggyback(
-    context,
+    clientContext,
     name,
-    { ...parseOptions(options, context.defaults, false), mayCancel },
+    { ...parseOptions(options, clientContext.defaults, false), mayCancel },
     tryAcquire,
     send,
   );

@@ -30,7 +30,8 @@ export async function releaseWithWrites<T extends { readonly status: string }>(
   lease.checkHeld();
   const { name, names, fence, leaseState: state } = lease;
   if (state.isGivenUp) throw lease.signal.reason;
-  const unknownOutcome = (cause: unknown) => withLockNames(unknownOutcomeError(messages, cause), names);
+  const toUnknownOutcomeError = (cause: unknown) =>
+    withLockNames(unknownOutcomeError(messages, cause), names);
   /** If true, an earlier request may have applied the writes. */
   let wasRetried = false;
   const onRetry = () => {
@@ -40,28 +41,28 @@ export async function releaseWithWrites<T extends { readonly status: string }>(
     send(heldLock, claim, { ...options, onRetry });
   let reply: T;
   try {
-    reply = await releaseWithPiggyback(lease, (...request) =>
-      sendTrackingRetries(...request).catch((error) => {
+    reply = await releaseWithPiggyback(lease, (...releaseArgs) =>
+      sendTrackingRetries(...releaseArgs).catch((error) => {
         if (!isTooLarge(error)) throw error;
         // Either the request or its reply was too large. If it was the reply, the writes may have succeeded. Retry to
         // find out, because a retry of a completed write gets a short reply.
         onRetry();
-        return sendTrackingRetries(...request);
+        return sendTrackingRetries(...releaseArgs);
       }),
     );
   } catch (error) {
     const wasRejected = cannotBeSent(error) || (reportsRetries && isRejectedBeforeWrite(error));
     // The error only describes the last request. If that was a retry, an earlier request may have applied the writes.
     // `too-large` is an exception: if the retry got that error too, the request itself is too large and never ran.
-    const mayHaveRun = !isTooLarge(error) && (wasRetried || !wasRejected);
-    throw mayHaveRun ? unknownOutcome(error) : error;
+    const mayHaveWritten = !isTooLarge(error) && (wasRetried || !wasRejected);
+    throw mayHaveWritten ? toUnknownOutcomeError(error) : error;
   }
   const { status } = reply;
-  if (status === "uncertain") throw unknownOutcome(messages.stopped);
+  if (status === "uncertain") throw toUnknownOutcomeError(messages.stopped);
   if (status !== "lost") return reply;
   // The lease had ended, and the script found no receipt of an earlier write. If we retried, an earlier request may
   // have applied the writes anyway: an interrupted script leaves no receipt, and the database can lose a receipt.
-  if (wasRetried) throw unknownOutcome(LEASE_ENDED_MESSAGE);
+  if (wasRetried) throw toUnknownOutcomeError(LEASE_ENDED_MESSAGE);
   throw new LockLostError(name, fence, state.loss ?? (state.leftMs() > 0 ? "taken" : "expired"));
 }
 

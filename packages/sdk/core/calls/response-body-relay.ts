@@ -6,9 +6,9 @@ import { ChunkQueue, chunkBytes } from "./body-chunk-queue.ts";
 // Chunks that no reader is waiting for are read in batches, with a pause after each. Otherwise, a source that's always
 // ready would keep the server from sending anything, and would starve all timers, including lease renewal. Time alone
 // can't limit a batch, because a Worker's clock doesn't advance during a computation.
-const BATCH_BYTES = 65_536;
-const BATCH_CHUNKS = 128;
-const BATCH_MS = 5;
+const MAX_BATCH_BYTES = 65_536;
+const MAX_BATCH_CHUNKS = 128;
+const MAX_BATCH_DURATION_MS = 5;
 /** A full relay polls for room, because a Worker's requests can't wake each other. */
 const POLL_INTERVAL_MS = 1000;
 
@@ -28,12 +28,12 @@ export class BodyRelay {
   readonly body: ReadableStream<Uint8Array<ArrayBuffer>>;
   /** Set once the source is canceled. Resolves when its `cancel()` has settled. */
   sourceCleanup: Promise<void> | undefined;
-  readonly #source: ReadableStreamDefaultReader<Uint8Array>;
+  readonly #sourceReader: ReadableStreamDefaultReader<Uint8Array>;
   readonly #options: RelayOptions;
   /** `undefined` once the body has been canceled or discarded. */
   #outputController: ReadableStreamDefaultController<Uint8Array> | undefined;
   #unreadChunks = new ChunkQueue();
-  readonly #readAhead = new ReadAheadBudget();
+  readonly #readAheadBudget = new ReadAheadBudget();
   /** Set once the source has nothing left to read, even if `read()` hasn't reported that yet. */
   #hasSourceEnded = false;
   #isReaderWaiting = false;
@@ -45,23 +45,23 @@ export class BodyRelay {
    */
   #lastChunk: Uint8Array | undefined;
 
-  constructor(source: ReadableStream<Uint8Array>, headers: Headers, options: RelayOptions) {
-    this.#source = source.getReader();
+  constructor(sourceBody: ReadableStream<Uint8Array>, headers: Headers, options: RelayOptions) {
+    this.#sourceReader = sourceBody.getReader();
     const markSourceEnded = () => {
       this.#hasSourceEnded = true;
       this.#resolveWakeUp();
     };
-    this.#source.closed.then(markSourceEnded, markSourceEnded);
+    this.#sourceReader.closed.then(markSourceEnded, markSourceEnded);
     this.#options = options;
     this.#remainingBytes = Number(headers.get("content-length") ?? Number.POSITIVE_INFINITY);
     this.body = new ReadableStream<Uint8Array<ArrayBuffer>>(
       {
-        start: (output) => {
-          this.#outputController = output;
+        start: (streamController) => {
+          this.#outputController = streamController;
         },
         pull: () => {
           this.#isReaderWaiting = this.#unreadChunks.bytes === 0;
-          if (!this.#isReaderWaiting) this.#sendUnread();
+          if (!this.#isReaderWaiting) this.#sendUnreadChunk();
         },
         cancel: (reason) => this.#dropReader(reason),
       },
@@ -72,7 +72,7 @@ export class BodyRelay {
   /** Buffers the start of the source, and returns whether it ended within `maxBytes`. If not, call `readSource`. */
   async collect(maxBytes: number): Promise<boolean> {
     for (let collectedBytes = 0; collectedBytes <= maxBytes; ) {
-      const { done, value } = await this.#source.read();
+      const { done, value } = await this.#sourceReader.read();
       if (done) return true;
       collectedBytes += chunkBytes(value);
       this.#forward(value);
@@ -87,7 +87,7 @@ export class BodyRelay {
    */
   async readSource(stopSignal: AbortSignal): Promise<void> {
     const cancelSource = () => {
-      this.sourceCleanup = this.#source.cancel(stopSignal.reason).catch(() => {});
+      this.sourceCleanup = this.#sourceReader.cancel(stopSignal.reason).catch(() => {});
     };
     if (stopSignal.aborted) cancelSource();
     const stopListening = onAbort(stopSignal, cancelSource);
@@ -98,7 +98,7 @@ export class BodyRelay {
       // In workerd, canceling a fetched body rejects the pending read with an unrelated AbortError.
       throw stopSignal.aborted ? stopSignal.reason : error;
     } finally {
-      this.#readAhead.end();
+      this.#readAheadBudget.end();
       stopListening();
     }
   }
@@ -119,9 +119,12 @@ export class BodyRelay {
 
   /** Returns false at the end of the source. */
   async #readBatch(stopSignal: AbortSignal): Promise<boolean> {
-    const [maxBytes, deadline] = [this.#unreadChunks.bytes + BATCH_BYTES, systemClock.now() + BATCH_MS];
-    for (let chunkCount = 0; chunkCount < BATCH_CHUNKS; chunkCount++) {
-      const { done, value } = await this.#source.read();
+    const [maxBytes, deadline] = [
+      this.#unreadChunks.bytes + MAX_BATCH_BYTES,
+      systemClock.now() + MAX_BATCH_DURATION_MS,
+    ];
+    for (let chunkCount = 0; chunkCount < MAX_BATCH_CHUNKS; chunkCount++) {
+      const { done, value } = await this.#sourceReader.read();
       stopSignal.throwIfAborted();
       if (done) return false;
       if (this.#outputController) this.#forward(value);
@@ -140,8 +143,11 @@ export class BodyRelay {
     ) {
       if (delayMs > 0 || !this.#hasSourceEnded)
         await raceTimeout(systemClock, delayMs, this.#nextWakeUp(), stopSignal, delayMs > 0);
-      const isUnclaimed = this.#readAhead.isUnclaimed(this.body);
-      if (this.#readAhead.hasRoom(this.#unreadChunks, isUnclaimed) || (isUnclaimed && this.#hasSourceEnded))
+      const isUnclaimed = this.#readAheadBudget.isUnclaimed(this.body);
+      if (
+        this.#readAheadBudget.hasRoom(this.#unreadChunks, isUnclaimed) ||
+        (isUnclaimed && this.#hasSourceEnded)
+      )
         return;
       if (isUnclaimed && signal?.aborted) return this.#discard(signal.reason);
     }
@@ -170,7 +176,7 @@ export class BodyRelay {
     else if (this.#outputController) this.#unreadChunks.push(chunk);
   }
 
-  #sendUnread(): void {
+  #sendUnreadChunk(): void {
     const chunk = this.#unreadChunks.shift();
     if (this.#unreadChunks.bytes === 0) this.#markQueueEmpty();
     this.#outputController?.enqueue(chunk);
@@ -196,7 +202,7 @@ export class BodyRelay {
   }
 
   #markQueueEmpty(): void {
-    this.#readAhead.clear();
+    this.#readAheadBudget.clear();
     this.#resolveWakeUp();
   }
 }

@@ -10,9 +10,10 @@ import type { ClientContext } from "./client-context.ts";
 // Shared by the methods that take a callback: `request`, `update`, and `transaction`.
 
 /** @throws HoldfastError `invalid-argument` if the platform would terminate a background release after the response. */
-export function parseReleaseMode(context: ClientContext, value: unknown): ReleaseMode {
-  const releaseMode = value === undefined ? context.defaults.release : checkReleaseMode(value);
-  if (releaseMode === "background" && !context.canWorkInBackground())
+export function parseReleaseMode(clientContext: ClientContext, releaseOption: unknown): ReleaseMode {
+  const releaseMode =
+    releaseOption === undefined ? clientContext.defaults.release : checkReleaseMode(releaseOption);
+  if (releaseMode === "background" && !clientContext.canWorkInBackground())
     throw invalid(
       'release: "background" needs waitUntil on Workers and Lambda, where work stops once the response is sent. ' +
         `Pass waitUntil to the lock client. In a Worker, create the client ${WORKER_WAIT_UNTIL_HINT}.`,
@@ -24,25 +25,28 @@ export function parseReleaseMode(context: ClientContext, value: unknown): Releas
  * Keeps a call running even if the caller forgets to await it. Otherwise, a Worker would cancel the call, and the lock
  * would stay held.
  */
-export async function runToCompletion<T>(context: ClientContext, call: () => Promise<T>): Promise<T> {
-  let markCallEnded = () => {};
-  // Give `background` a separate promise instead of the one `call` returns. Async stack traces only follow promises
+export async function runToCompletion<T>(
+  clientContext: ClientContext,
+  operation: () => Promise<T>,
+): Promise<T> {
+  let markOperationEnded = () => {};
+  // Give `background` a separate promise instead of the one `operation` returns. Async stack traces only follow promises
   // that nothing else awaits.
-  context.current.manager.background(
+  clientContext.current.manager.background(
     new Promise<void>((resolve) => {
-      markCallEnded = resolve;
+      markOperationEnded = resolve;
     }),
     { endsWithCall: true },
   );
   try {
-    return await call();
+    return await operation();
   } finally {
-    markCallEnded();
+    markOperationEnded();
   }
 }
 
 export async function runUnderLease<T>(
-  context: ClientContext,
+  clientContext: ClientContext,
   lease: Lease,
   releaseMode: ReleaseMode,
   fn: (lease: Lease) => T | Promise<T>,
@@ -68,6 +72,6 @@ export async function runUnderLease<T>(
     stopKeepAlive();
     outerLease.leaseState.openWork -= nestedCallbackCount;
     if (awaitsRelease) await releaseAfterCallback(lease);
-    else context.backgroundReleases.start(lease);
+    else clientContext.backgroundReleases.start(lease);
   }
 }

@@ -44,8 +44,8 @@ export function closeDeadline(clock: Clock, until: AbortSignal | undefined): Get
 export async function shutdown(manager: LeaseManager, until: AbortSignal | undefined): Promise<void> {
   const { clock } = manager;
   const startedAt = clock.now();
-  const getFinishDeadline = closeDeadline(clock, until);
-  const getReleaseDeadline = await endLeases(clock, getFinishDeadline, manager.leases, (lease) =>
+  const getCallbackDeadline = closeDeadline(clock, until);
+  const getReleaseDeadline = await endLeases(clock, getCallbackDeadline, manager.leases, (lease) =>
     releaseInBackground(manager, lease),
   );
   manager.renewer.stopAll();
@@ -65,7 +65,7 @@ export async function shutdown(manager: LeaseManager, until: AbortSignal | undef
  */
 export async function endLeases(
   clock: Clock,
-  getFinishDeadline: GetDeadline,
+  getCallbackDeadline: GetDeadline,
   leases: ReadonlySet<LeaseState>,
   release: (lease: LeaseState) => unknown,
 ): Promise<GetDeadline> {
@@ -105,12 +105,12 @@ export async function endLeases(
   releaseIdleLeases();
   // Let in-flight calls settle: canceled waits leave their queues, and received grants become leases.
   await sleep(clock, POLL_INTERVAL_MS);
-  await waitWhile(clock, getFinishDeadline, releaseIdleLeases);
+  await waitWhile(clock, getCallbackDeadline, releaseIdleLeases);
   const finishedAt = clock.now();
   await waitWhile(clock, () => finishedAt + CALLBACK_CLEANUP_MS, releaseFinishedLeases);
   releaseExcept(isWriting, { isTimeUp: true });
   // Allow a round trip for the release, even if a callback ran until the deadline.
-  return () => Math.max(getFinishDeadline(), finishedAt + MAX_RELEASE_WAIT_MS);
+  return () => Math.max(getCallbackDeadline(), finishedAt + MAX_RELEASE_WAIT_MS);
 }
 
 export async function waitWhile(

@@ -33,12 +33,12 @@ export function encodeAcquire(
 } {
   // The last argument says whether PUBLISH's reply counts all subscribers. In a cluster, the reply only counts the
   // subscribers on one node.
-  const entry = encodeQueueEntry(namespace, target, claim, terms, hasOneSlot(store));
+  const queueEntry = encodeQueueEntry(namespace, target, claim, terms, hasOneSlot(store));
   // Calls that wait for the lock also retry through an outage.
   const patienceMs = acquireMode === "wait" || acquireMode === "barge" ? Number.POSITIVE_INFINITY : 0;
   return {
     keys: cancellationKeys(namespace, [target.name], claim.attempt),
-    args: [target.kind, target.capacity, entry, acquireMode, maxWaiters],
+    args: [target.kind, target.capacity, queueEntry, acquireMode, maxWaiters],
     options: { patienceMs, ...options },
   };
 }

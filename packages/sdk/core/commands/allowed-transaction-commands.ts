@@ -21,10 +21,10 @@ const allButFirstArg: IsKeyAtIndex = (index) => index >= 2;
 const allButLastArg: IsKeyAtIndex = (index, args) => index >= 1 && index < args.length - 1;
 const everyOtherArg: IsKeyAtIndex = (index) => index % 2 === 1;
 const everyThirdArg: IsKeyAtIndex = (index) => index % 3 === 1;
-const numKeys: IsKeyAtIndex = (index, args) => index >= 2 && index < 2 + Number(args[1]);
-const numKeyPairs: IsKeyAtIndex = (index, args) =>
+const countedKeys: IsKeyAtIndex = (index, args) => index >= 2 && index < 2 + Number(args[1]);
+const countedKeyValuePairs: IsKeyAtIndex = (index, args) =>
   index >= 2 && index < 2 + 2 * Number(args[1]) && index % 2 === 0;
-const firstAndNumKeys: IsKeyAtIndex = (index, args) =>
+const firstAndCountedKeys: IsKeyAtIndex = (index, args) =>
   index === 1 || (index >= 3 && index < 3 + Number(args[2]));
 
 /** A key layout and the commands that use it, as "name:arity". */
@@ -45,7 +45,7 @@ const READ_COMMANDS: readonly CommandGroup[] = [
   [firstTwoArgs, "LCS:-3"],
   [allButLastArg, "JSON.MGET:-3"],
   [allArgs, "EXISTS:-2 MGET:-2 PFCOUNT:-2 SDIFF:-2 SINTER:-2 SUNION:-2"],
-  [numKeys, "SINTERCARD:-3 ZDIFF:-3 ZINTER:-3 ZINTERCARD:-3 ZUNION:-3"],
+  [countedKeys, "SINTERCARD:-3 ZDIFF:-3 ZINTER:-3 ZINTERCARD:-3 ZUNION:-3"],
   [noKeys, "TIME:1"],
 ];
 
@@ -68,9 +68,9 @@ const WRITE_COMMANDS: readonly CommandGroup[] = [
   [allButFirstArg, "BITOP:-4"],
   [everyOtherArg, "MSET:-3 MSETNX:-3"],
   [everyThirdArg, "JSON.MSET:-4"],
-  [numKeyPairs, "MSETEX:-4"],
-  [numKeys, "LMPOP:-4 ZMPOP:-4"],
-  [firstAndNumKeys, "ZDIFFSTORE:-4 ZINTERSTORE:-4 ZUNIONSTORE:-4"],
+  [countedKeyValuePairs, "MSETEX:-4"],
+  [countedKeys, "LMPOP:-4 ZMPOP:-4"],
+  [firstAndCountedKeys, "ZDIFFSTORE:-4 ZINTERSTORE:-4 ZUNIONSTORE:-4"],
   // A channel isn't a key.
   [noKeys, "PUBLISH:3"],
 ];

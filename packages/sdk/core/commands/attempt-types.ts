@@ -76,20 +76,21 @@ export const UNQUEUED_TERMS: AttemptTerms = {
  */
 export function encodeQueueEntry(
   namespace: string,
-  target: Target,
+  lockTarget: Target,
   claim: Claim,
-  terms: AttemptTerms,
+  attemptTerms: AttemptTerms,
   isSubscriberCountExact = true,
 ): string {
-  const { kind, capacity } = target;
+  const { kind, capacity } = lockTarget;
   const nonceSuffix = `${kind === "mutex" ? "" : capacity}${isSubscriberCountExact ? "" : "!"}`;
-  const channel = terms.channel === undefined ? "-" : namespacedChannel(namespace, terms.channel);
-  const nonce = nonceSuffix === "" ? terms.nonce : `${terms.nonce}~${nonceSuffix}`;
+  const channel =
+    attemptTerms.channel === undefined ? "-" : namespacedChannel(namespace, attemptTerms.channel);
+  const nonce = nonceSuffix === "" ? attemptTerms.nonce : `${attemptTerms.nonce}~${nonceSuffix}`;
   // Escape spaces, because they separate the entry's fields. `JSON.stringify` only outputs spaces inside string
   // literals, where `\u0020` is a valid escape.
-  const metadata = terms.metadata === "" ? "-" : terms.metadata.replaceAll(" ", "\\u0020");
+  const metadata = attemptTerms.metadata === "" ? "-" : attemptTerms.metadata.replaceAll(" ", "\\u0020");
   return (
-    `${claim.attempt} ${claim.owner} ${terms.ttlMs} ${target.weight} ${target.mode} ` +
-    `${terms.lockDelayMs} ${terms.claimMs} ${terms.placeMs} ${channel} ${nonce} ${metadata}`
+    `${claim.attempt} ${claim.owner} ${attemptTerms.ttlMs} ${lockTarget.weight} ${lockTarget.mode} ` +
+    `${attemptTerms.lockDelayMs} ${attemptTerms.claimMs} ${attemptTerms.placeMs} ${channel} ${nonce} ${metadata}`
   );
 }

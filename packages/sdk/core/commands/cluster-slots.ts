@@ -48,29 +48,32 @@ export const MAX_LOCKS_PER_WRITE = 50;
 const MAX_LOCKS_PER_READ = 100;
 
 /**
- * Sends one request per slot with up to `maxRows` rows each, falling back to one request per row after a cross-slot
- * error. Returns results in the order of `rows`.
+ * Sends one request per slot with up to `maxGroupSize` rows each, falling back to one request per row after a cross-slot
+ * error. Returns results in the order of `items`.
  */
-export async function requestPerSlot<Row, T>(
+export async function requestPerSlot<Item, T>(
   store: Store,
-  rows: readonly Row[],
-  slotOf: (row: Row) => unknown,
-  request: (group: readonly [Row, ...Row[]]) => Promise<readonly T[]>,
-  maxRows: number = MAX_LOCKS_PER_READ,
+  items: readonly Item[],
+  slotOf: (item: Item) => unknown,
+  sendRequest: (group: readonly [Item, ...Item[]]) => Promise<readonly T[]>,
+  maxGroupSize: number = MAX_LOCKS_PER_READ,
 ): Promise<T[]> {
-  const results = new Map<Row, T>();
-  const send = async (group: readonly Row[]): Promise<unknown> => {
+  const results = new Map<Item, T>();
+  const send = async (group: readonly Item[]): Promise<unknown> => {
     try {
-      const replies = await request(group as [Row, ...Row[]]);
-      for (const [i, row] of group.entries()) results.set(row, replies[i] as T);
+      const replies = await sendRequest(group as [Item, ...Item[]]);
+      for (const [i, item] of group.entries()) results.set(item, replies[i] as T);
     } catch (error) {
       if (group.length < 2 || !detectCrossSlot(store, error)) throw error;
-      return Promise.all(group.map((row) => send([row])));
+      return Promise.all(group.map((item) => send([item])));
     }
   };
-  const groups = groupBy([...rows.entries()], ([i, row]) => `${slotOf(row)} ${Math.floor(i / maxRows)}`);
-  await Promise.all(groups.map((group) => send(group.map(([, row]) => row))));
-  return rows.map((row) => results.get(row) as T);
+  const groups = groupBy(
+    [...items.entries()],
+    ([i, item]) => `${slotOf(item)} ${Math.floor(i / maxGroupSize)}`,
+  );
+  await Promise.all(groups.map((group) => send(group.map(([, item]) => item))));
+  return items.map((item) => results.get(item) as T);
 }
 
 /**

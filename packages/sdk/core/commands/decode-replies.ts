@@ -129,23 +129,23 @@ export function decodeAcquire(reply: Reply): AcquireReply {
 }
 
 export function decodeAcquireAll(reply: Reply, lockCount: number): AcquireAllReply {
-  const [status, field1, field2, field3, ...rest] = decodeList(reply);
+  const [status, field1, field2, field3, ...remainingFields] = decodeList(reply);
   if (status === "ended") return { status };
-  if (status === "granted" && rest.length === lockCount)
+  if (status === "granted" && remainingFields.length === lockCount)
     return {
       status,
       remainingMs: decodeDuration(field1),
       owner: decodeString(field2),
       serverNow: decodeInteger(field3),
-      fences: rest.map(decodeFence),
+      fences: remainingFields.map(decodeFence),
     };
-  if (status !== "held" || rest.length !== 1) throw malformedReplyError();
+  if (status !== "held" || remainingFields.length !== 1) throw malformedReplyError();
   return {
     status,
     blocked: decodeInteger(field1) - 1,
     freeInMs: decodeInteger(field2),
     heldForMs: decodeInteger(field3),
-    serverNow: decodeInteger(rest[0]),
+    serverNow: decodeInteger(remainingFields[0]),
   };
 }
 
@@ -199,40 +199,40 @@ export function decodeInspect(reply: Reply): InspectReply {
 export function decodeNumbers(reply: Reply, expectedCount: number, min = 0): number[] {
   const items = decodeList(reply);
   if (items.length !== expectedCount) throw malformedReplyError();
-  return items.map((value) => decodeInteger(value, min, DAY_MS));
+  return items.map((replyValue) => decodeInteger(replyValue, min, DAY_MS));
 }
 
 /** Leases never exceed a day, so a larger value is an invalid reply. */
-function decodeDuration(value: Reply | undefined): number {
-  return decodeInteger(value, 0, DAY_MS);
+function decodeDuration(replyValue: Reply | undefined): number {
+  return decodeInteger(replyValue, 0, DAY_MS);
 }
 
 /** Fencing tokens are never 0. */
-function decodeFence(value: Reply | undefined): number {
-  return decodeInteger(value, 1);
+function decodeFence(replyValue: Reply | undefined): number {
+  return decodeInteger(replyValue, 1);
 }
 
 /** The error omits an unknown value, because a reply could contain anything. */
-export function decodeKind(value: Reply | undefined): LockKind | "latch" | "unused" {
-  if (!["mutex", "readwrite", "semaphore", "latch", "unused"].includes(value as string))
+export function decodeKind(replyValue: Reply | undefined): LockKind | "latch" | "unused" {
+  if (!["mutex", "readwrite", "semaphore", "latch", "unused"].includes(replyValue as string))
     throw malformedReplyError();
-  return value as LockKind | "latch" | "unused";
+  return replyValue as LockKind | "latch" | "unused";
 }
 
-export function decodeLockKind(value: Reply | undefined): LockKind | "unused" {
-  const kind = decodeKind(value);
+export function decodeLockKind(replyValue: Reply | undefined): LockKind | "unused" {
+  const kind = decodeKind(replyValue);
   if (kind === "latch") throw malformedReplyError();
   return kind;
 }
 
-export function decodeMode(value: Reply | undefined): LeaseMode {
-  if (value !== "exclusive" && value !== "shared") throw malformedReplyError();
-  return value;
+export function decodeMode(replyValue: Reply | undefined): LeaseMode {
+  if (replyValue !== "exclusive" && replyValue !== "shared") throw malformedReplyError();
+  return replyValue;
 }
 
 /** Returns `undefined` for invalid JSON, which Holdfast can't have written. */
-export function decodeMetadata(value: Reply | undefined): Json | undefined {
-  const json = decodeString(value);
+export function decodeMetadata(replyValue: Reply | undefined): Json | undefined {
+  const json = decodeString(replyValue);
   try {
     return json === "-" ? undefined : (JSON.parse(json) as Json);
   } catch {
@@ -241,8 +241,8 @@ export function decodeMetadata(value: Reply | undefined): Json | undefined {
 }
 
 /** Scripts send 0 for a missing timestamp. */
-export function decodeOptionalTime(value: Reply | undefined): number | undefined {
-  return decodeInteger(value) || undefined;
+export function decodeOptionalTime(replyValue: Reply | undefined): number | undefined {
+  return decodeInteger(replyValue) || undefined;
 }
 
 export function decodeFlag(reply: Reply | undefined): boolean {
@@ -251,26 +251,39 @@ export function decodeFlag(reply: Reply | undefined): boolean {
 }
 
 export function decodeInteger(
-  value: Reply | undefined,
+  replyValue: Reply | undefined,
   min = 0,
   max: number = Number.MAX_SAFE_INTEGER,
 ): number {
-  if (typeof value !== "number" || !Number.isSafeInteger(value) || value < min || value > max)
+  if (
+    typeof replyValue !== "number" ||
+    !Number.isSafeInteger(replyValue) ||
+    replyValue < min ||
+    replyValue > max
+  )
     throw malformedReplyError();
-  return value;
+  return replyValue;
 }
 
 /** Column decoders, in reply order. */
-type ColumnDecoders = Readonly<Record<string, (value: Reply | undefined) => unknown>>;
-type DecodedRow<C extends ColumnDecoders> = { readonly [Name in keyof C]: ReturnType<C[Name]> };
+type ColumnDecoders = Readonly<Record<string, (replyValue: Reply | undefined) => unknown>>;
+type DecodedRow<Decoders extends ColumnDecoders> = {
+  readonly [Name in keyof Decoders]: ReturnType<Decoders[Name]>;
+};
 
-function decodeRow<C extends ColumnDecoders>(columns: C, row: readonly Reply[]): DecodedRow<C> {
+function decodeRow<Decoders extends ColumnDecoders>(
+  columns: Decoders,
+  row: readonly Reply[],
+): DecodedRow<Decoders> {
   return Object.fromEntries(
     Object.entries(columns).map(([name, decode], i) => [name, decode(row[i])]),
-  ) as DecodedRow<C>;
+  ) as DecodedRow<Decoders>;
 }
 
-export function decodeRows<C extends ColumnDecoders>(columns: C, reply: Reply | undefined): DecodedRow<C>[] {
+export function decodeRows<Decoders extends ColumnDecoders>(
+  columns: Decoders,
+  reply: Reply | undefined,
+): DecodedRow<Decoders>[] {
   const items = decodeList(reply);
   const columnCount = Object.keys(columns).length;
   if (items.length % columnCount !== 0) throw malformedReplyError();
@@ -284,9 +297,9 @@ export function decodeList(reply: Reply | undefined): readonly Reply[] {
   return reply;
 }
 
-export function decodeString(value: Reply | undefined): string {
-  if (typeof value !== "string") throw malformedReplyError();
-  return value;
+export function decodeString(replyValue: Reply | undefined): string {
+  if (typeof replyValue !== "string") throw malformedReplyError();
+  return replyValue;
 }
 
 /** The reply is unrecognized, so the request's outcome is unknown. */

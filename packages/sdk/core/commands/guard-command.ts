@@ -47,11 +47,11 @@ export function guardCommand(store: Store): GuardCommand {
     // rejected, so for a read, the number must be higher than the caller's token.
     if (!Array.isArray(reply))
       return { fence: decodeInteger(reply, isRead ? fence + 1 : fence), value: null };
-    const [status, storedValue = null, utf8Counts] = decodeList(reply);
+    const [status, storedValue = null, utf8CheckCounts] = decodeList(reply);
     if (status === "kind")
       throw new HoldfastError("kind-mismatch", `key ${JSON.stringify(fenceKey)} holds unrecognized data.`);
     if (!isRead || status !== "found") throw malformedReplyError();
-    if (!isIntactUtf8(storedValue, utf8Counts))
+    if (!isIntactUtf8(storedValue, utf8CheckCounts))
       throw new HoldfastError(
         "kind-mismatch",
         `the value of ${JSON.stringify(key)} ${NOT_UTF8_MESSAGE}. Store binary data as base64.`,

@@ -29,7 +29,7 @@ import { valueCommands } from "./update-value-commands.ts";
  * Each script execution removes at most 250 expired leases (script-work-limits.lua). If more remain, a non-waiting call
  * runs the script again, up to this many times in total.
  */
-const MAX_EXPIRY_ROUNDS = 20;
+const MAX_EXPIRY_CLEANUP_RUNS = 20;
 
 /**
  * Whether the script denied a lock that's free and has no waiters. That only happens when it still has expired leases
@@ -60,31 +60,31 @@ function leaseScripts(
   const slotOf = createSlotLookup(store, namespace);
   // The last argument of `encodeQueueEntry` says whether PUBLISH's reply counts all subscribers. In a cluster, the
   // reply only counts the subscribers on one node.
-  const encodeEntry = (target: Target, claim: Claim, terms: AttemptTerms) =>
-    encodeQueueEntry(namespace, target, claim, terms, hasOneSlot(store));
+  const toQueueEntry = (lockTarget: Target, claim: Claim, attemptTerms: AttemptTerms) =>
+    encodeQueueEntry(namespace, lockTarget, claim, attemptTerms, hasOneSlot(store));
 
-  const sendPerSlot = <Row extends { readonly name: string }>(
-    rows: readonly Row[],
-    request: (names: string[], slotGroup: readonly [Row, ...Row[]]) => Promise<number[]>,
+  const sendPerSlot = <Item extends { readonly name: string }>(
+    items: readonly Item[],
+    sendRequest: (names: string[], slotGroup: readonly [Item, ...Item[]]) => Promise<number[]>,
   ) => {
-    const [firstRow] = rows;
-    if (firstRow && rows.length === 1) return request([firstRow.name], [firstRow]);
-    const listNames = (slotGroup: readonly Row[]) => slotGroup.map(({ name }) => name);
+    const [firstItem] = items;
+    if (firstItem && items.length === 1) return sendRequest([firstItem.name], [firstItem]);
+    const listNames = (slotGroup: readonly Item[]) => slotGroup.map(({ name }) => name);
     return requestPerSlot(
       store,
-      rows,
+      items,
       ({ name }) => slotOf(name),
-      (slotGroup) => request(listNames(slotGroup), slotGroup),
+      (slotGroup) => sendRequest(listNames(slotGroup), slotGroup),
       MAX_LOCKS_PER_WRITE,
     );
   };
 
-  const cancelAll: StoreLeaseCommands["cancelAll"] = async (orphans, options) => {
-    await sendPerSlot(orphans, async (names, slotGroup) => {
+  const cancelAll: StoreLeaseCommands["cancelAll"] = async (orphanedAttempts, options) => {
+    await sendPerSlot(orphanedAttempts, async (names, slotGroup) => {
       const args = slotGroup.flatMap(({ claim, asked }) =>
         asked
-          ? [asked.target.kind, asked.target.capacity, encodeEntry(asked.target, claim, asked.terms)]
-          : ["", "", encodeEntry(mutex(""), claim, UNQUEUED_TERMS)],
+          ? [asked.target.kind, asked.target.capacity, toQueueEntry(asked.target, claim, asked.terms)]
+          : ["", "", toQueueEntry(mutex(""), claim, UNQUEUED_TERMS)],
       );
       const keys = slotGroup.flatMap(({ name, claim }) => cancellationKeys(namespace, [name], claim.attempt));
       await runScript(cancelScript, "release", names, args, options, keys);
@@ -95,12 +95,12 @@ function leaseScripts(
   return {
     slotOf,
     confirmsEveryGrant: store.syncsReads === true,
-    async acquire(...request) {
-      const [{ name }] = request;
-      const { keys, args, options } = encodeAcquire(store, namespace, ...request);
-      for (let round = 1; ; round++) {
+    async acquire(...acquireArgs) {
+      const [{ name }] = acquireArgs;
+      const { keys, args, options } = encodeAcquire(store, namespace, ...acquireArgs);
+      for (let scriptRunCount = 1; ; scriptRunCount++) {
         const reply = decodeAcquire(await runScript(acquireScript, "acquire", [name], args, options, keys));
-        if (!hasExpiredLeasesLeft(reply) || round === MAX_EXPIRY_ROUNDS) return reply;
+        if (!hasExpiredLeasesLeft(reply) || scriptRunCount === MAX_EXPIRY_CLEANUP_RUNS) return reply;
       }
     },
     async extend(leases, options) {
@@ -127,9 +127,13 @@ function leaseScripts(
       });
       return releaseResults.every((result) => result === 1);
     },
-    takeBack(targets, claim, terms, options) {
-      const orphans = targets.map((target) => ({ name: target.name, claim, asked: { target, terms } }));
-      return cancelAll(orphans, options);
+    takeBack(lockTargets, claim, terms, options) {
+      const orphanedAttempts = lockTargets.map((target) => ({
+        name: target.name,
+        claim,
+        asked: { target, terms },
+      }));
+      return cancelAll(orphanedAttempts, options);
     },
     cancelAll,
   };

@@ -1,4 +1,4 @@
-import { keyPattern, parseLockName } from "../lock-names-and-keys.ts";
+import { lockKeyScanPattern, parseLockName } from "../lock-names-and-keys.ts";
 import type { RunOptions, Store } from "../store/store.ts";
 import { decodeStrings } from "./decode-replies.ts";
 import type { NamePage, NameQuery } from "./lock-commands.ts";
@@ -14,7 +14,7 @@ export async function listNames(
   const [nextCursor = "0", ...keys] = await scanKeys(
     store,
     cursor,
-    keyPattern(namespace, prefix),
+    lockKeyScanPattern(namespace, prefix),
     limit,
     options,
   );

@@ -2,7 +2,7 @@ import {
   buildLockKeys,
   checkNamespace,
   checkPrefixAndCursor,
-  keyPattern,
+  lockKeyScanPattern,
   parseLockName,
 } from "../lock-names-and-keys.ts";
 import type { Reply, RunOptions, Store } from "../store/store.ts";
@@ -78,13 +78,13 @@ export async function listLocks(
   checkWhole("limit", limit, 1, 100);
   checkSignal(signal);
 
-  const run = scriptCaller(store, namespace, undefined);
-  const pattern = keyPattern(namespace, prefix);
+  const runScript = scriptCaller(store, namespace, undefined);
+  const pattern = lockKeyScanPattern(namespace, prefix);
   const toNextCursor = (scanCursor: string) => (scanCursor === "0" ? undefined : scanCursor);
   if (!store.scan || store.scriptsScan)
     try {
       const runOptions = { signal, retryWhile: () => !store.scan };
-      const reply = await run(listLocksScript, "inspect", [], [cursor, pattern, limit], runOptions);
+      const reply = await runScript(listLocksScript, "inspect", [], [cursor, pattern, limit], runOptions);
       const page = decodePage(namespace, reply);
       return { locks: page.locks, cursor: toNextCursor(page.cursor) };
     } catch (error) {
@@ -110,11 +110,11 @@ export async function listNamedLocks(
   options: RunOptions,
 ): Promise<ListedLock[]> {
   if (isCommandStore(store)) return store.surveyNames(store, namespace, names, options);
-  const run = scriptCaller(store, namespace, undefined);
+  const runScript = scriptCaller(store, namespace, undefined);
   const locks = await requestPerSlot(store, names, createSlotLookup(store, namespace), async (slotNames) => {
     const page = decodePage(
       namespace,
-      await run(listLocksScript, "inspect", slotNames, ["0", "", 1], options),
+      await runScript(listLocksScript, "inspect", slotNames, ["0", "", 1], options),
     );
     const locksByName = new Map(page.locks.map((lock) => [lock.name, lock]));
     return slotNames.map((name) => locksByName.get(name));
@@ -140,9 +140,9 @@ const LISTED_LOCK_COLUMNS = {
 };
 
 function decodePage(namespace: string, reply: Reply): { cursor: string; locks: ListedLock[] } {
-  const [cursor, now, rows] = decodeList(reply);
+  const [cursor, now, lockRows] = decodeList(reply);
   const serverNow = decodeInteger(now);
-  const locks = decodeRows(LISTED_LOCK_COLUMNS, rows).flatMap(
+  const locks = decodeRows(LISTED_LOCK_COLUMNS, lockRows).flatMap(
     ({ key, kind, hash, expiry, fence, mode, metadata, renewedAt, ...lock }) => {
       if (kind === "unused") return [];
       // The server may add a prefix to its keys.

@@ -43,10 +43,10 @@ export function lockCommands(store: Store, namespace: string, emit: Emit): Store
       runScript,
       createPiggybackRunner(store, namespace, emit, runScript),
     ),
-    async acquireAll(names, claim, terms, options) {
+    async acquireAll(names, claim, attemptTerms, options) {
       const crossSlotReply = { status: "apart" } as const;
       if (new Set(names.map(baseCommands.slotOf)).size > 1) return crossSlotReply;
-      const args = [encodeQueueEntry(namespace, mutex(""), claim, terms)];
+      const args = [encodeQueueEntry(namespace, mutex(""), claim, attemptTerms)];
       const keys = cancellationKeys(namespace, names, claim.attempt);
       try {
         const reply = await runScript(acquireAllScript, "acquire", names, args, options, keys);

@@ -71,14 +71,14 @@ export function createPiggybackRunner(
   return {
     async acquire({ script, keys, args }, ...acquireArgs) {
       const [{ name }] = acquireArgs;
-      const encodedAcquire = encodeAcquire(store, namespace, ...acquireArgs);
-      const extraKeys = [...keys, ...encodedAcquire.keys];
+      const acquireScriptInput = encodeAcquire(store, namespace, ...acquireArgs);
+      const extraKeys = [...keys, ...acquireScriptInput.keys];
       const reply = await runScript(
         script,
         "acquire",
         [name],
-        [...encodedAcquire.args, ...args],
-        encodedAcquire.options,
+        [...acquireScriptInput.args, ...args],
+        acquireScriptInput.options,
         extraKeys,
       );
       const [lockReply = null, work = null] = decodeList(reply);

@@ -1,4 +1,4 @@
-import { checkNamespace, keyPattern, parseLockName } from "../lock-names-and-keys.ts";
+import { checkNamespace, lockKeyScanPattern, parseLockName } from "../lock-names-and-keys.ts";
 import type { Json, LeaseMode } from "../types.ts";
 import type { LockKind } from "./attempt-types.ts";
 import { decodeMetadata, decodeMode } from "./decode-replies.ts";
@@ -55,7 +55,7 @@ export interface ListedHolder extends Omit<RecordedHolder, "attempt" | "fence"> 
 /** Returns a pattern matching the record keys of locks with this prefix. */
 export function recordPattern(namespace: string, prefix = ""): string {
   checkNamespace(namespace);
-  return keyPattern(namespace, prefix);
+  return lockKeyScanPattern(namespace, prefix);
 }
 
 /**
@@ -72,8 +72,9 @@ export function readRecord(
   // See lock-record.lua for the fields. Newer versions append fields after a tab.
   const fields = (record.split("\t", 1)[0] ?? "").split(" ");
   const [kind, capacity, used, fence, , expiry, , attempt = "-", , metadata = "-"] = fields;
-  const [closedUntil, , waiting, , headTicket] = fields.slice(13);
-  if (!headTicket || (kind !== "mutex" && kind !== "readwrite" && kind !== "semaphore")) return undefined;
+  const [closedUntil, , waiting, , firstWaiterTicket] = fields.slice(13);
+  if (!firstWaiterTicket || (kind !== "mutex" && kind !== "readwrite" && kind !== "semaphore"))
+    return undefined;
   const holderInfo =
     kind === "mutex"
       ? { overflowWeight: 0, holders: [{ attempt, fence, expiry, weight: "1", mode: "exclusive", metadata }] }
@@ -83,7 +84,7 @@ export function readRecord(
     .filter(({ attempt, expiry }) => attempt !== "-" && Number(expiry) > serverNow)
     .sort((a, b) => Number(a.expiry) - Number(b.expiry));
   const [firstToExpire] = liveHolders;
-  const hasWaiter = headTicket !== "-";
+  const hasWaiter = firstWaiterTicket !== "-";
   return {
     name: parseLockName(namespace, key),
     kind,
@@ -91,7 +92,7 @@ export function readRecord(
     used: holderInfo.overflowWeight + liveHolders.reduce((sum, { weight }) => sum + Number(weight), 0),
     holders: holderInfo.overflowWeight + liveHolders.length,
     waiting: Number(waiting) + Number(hasWaiter),
-    waitingSince: hasWaiter ? Math.floor(Number(headTicket) / 1000) : undefined,
+    waitingSince: hasWaiter ? Math.floor(Number(firstWaiterTicket) / 1000) : undefined,
     lastFence: Number(fence),
     holder: firstToExpire && {
       attempt: firstToExpire.attempt,
@@ -105,9 +106,9 @@ export function readRecord(
 }
 
 /** When the lease with this fencing token was last extended (record-extra-fields.lua). */
-function findRenewedAt(record: string, fence: number): number | undefined {
-  const renewals = record.split("\t").find((field) => field.startsWith("renewed ")) ?? "";
-  const renewal = renewals.split(" ").find((pair) => pair.startsWith(`${fence}:`));
+function findRenewedAt(lockRecord: string, fence: number): number | undefined {
+  const renewalsField = lockRecord.split("\t").find((field) => field.startsWith("renewed ")) ?? "";
+  const renewal = renewalsField.split(" ").find((pair) => pair.startsWith(`${fence}:`));
   return renewal === undefined ? undefined : Number(renewal.split(":")[1]);
 }
 
@@ -115,17 +116,18 @@ function findRenewedAt(record: string, fence: number): number | undefined {
  * Parses a shared lock's holders (shared-holders.lua). The record lists only the newest holders individually. For the
  * older ones, it just has their total weight.
  */
-function parseSharedHolders(used: number, closedUntil: number, holdersField: string) {
-  if (holdersField === "-") return { overflowWeight: used, holders: [] };
-  const [header = "", ...rows] = holdersField.split("\x1f");
-  const [version, storedClosedUntil, , , listedWeight] = header.split(",");
+function parseSharedHolders(usedWeight: number, closedUntil: number, holdersField: string) {
+  if (holdersField === "-") return { overflowWeight: usedWeight, holders: [] };
+  const [header = "", ...holderRows] = holdersField.split("\x1f");
+  const [version, storedClosedUntil, , , listedHoldersWeight] = header.split(",");
   if (version !== "2") return undefined;
-  const overflowWeight = Math.max(used - Number(listedWeight), 0);
+  const overflowWeight = Math.max(usedWeight - Number(listedHoldersWeight), 0);
   // Legacy: the lock-delay field (`closedUntil`) only decreases when a client from prerelease 1 steals the lock. In
   // that case, the listed holders have lost their leases (legacy.lua).
   if (closedUntil < Number(storedClosedUntil)) return { overflowWeight, holders: [] };
-  const holders = rows.map((row) => {
-    const [attempt = "-", expiry, fence, , weight = "1", mode = "shared", , ...metadata] = row.split(",");
+  const holders = holderRows.map((holderRow) => {
+    const [attempt = "-", expiry, fence, , weight = "1", mode = "shared", , ...metadata] =
+      holderRow.split(",");
     return { attempt, expiry, fence, weight, mode, metadata: metadata.join(",") };
   });
   return { overflowWeight, holders };

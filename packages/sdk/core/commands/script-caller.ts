@@ -18,7 +18,7 @@ export type ScriptCaller = (
 ) => Promise<Reply>;
 
 export function scriptCaller(store: Store, namespace: string, emit: Emit): ScriptCaller {
-  let hasReportedMuted = false;
+  let hasReportedPublishDenied = false;
   return async (script, during, names, args, options, extraKeys = []) => {
     // This is a hot path, and `flatMap` is slow.
     const keys: string[] = [];
@@ -33,8 +33,8 @@ export function scriptCaller(store: Store, namespace: string, emit: Emit): Scrip
     if (!Array.isArray(reply)) return reply;
     checkReadable(names, reply);
     if (reply.at(-1) !== "muted") return reply;
-    if (!hasReportedMuted) emit?.({ type: "muted", names, during });
-    hasReportedMuted = true;
+    if (!hasReportedPublishDenied) emit?.({ type: "muted", names, during });
+    hasReportedPublishDenied = true;
     return reply.slice(0, -1);
   };
 }
@@ -48,9 +48,9 @@ export function withEvents(
   if (!emit) return options;
   return {
     ...options,
-    onRetry(info) {
-      options.onRetry?.(info);
-      emit({ type: "retried", names, during, ...info });
+    onRetry(retryInfo) {
+      options.onRetry?.(retryInfo);
+      emit({ type: "retried", names, during, ...retryInfo });
     },
     onNotice: (notice) => emit({ names, during, ...notice }),
   };

@@ -35,9 +35,12 @@ export function parseBatch(kind: BatchKind, commands: unknown): CommandBatch {
   for (const [i, command] of commands.entries()) {
     const { argv, isKey } = parseCommand(kind, `${kind} ${i + 1} of the transaction`, command);
     batch.names.push(argv[0] as string);
-    const argKinds = argv.map((_, index) => (isKey(index, argv) ? "k" : "a"));
-    batch.args.push(argKinds.join(""), ...argv.map((value, index) => (argKinds[index] === "k" ? "" : value)));
-    batch.keys.push(...argv.filter((_, index) => argKinds[index] === "k"));
+    const keyOrArgMarkers = argv.map((_, index) => (isKey(index, argv) ? "k" : "a"));
+    batch.args.push(
+      keyOrArgMarkers.join(""),
+      ...argv.map((value, index) => (keyOrArgMarkers[index] === "k" ? "" : value)),
+    );
+    batch.keys.push(...argv.filter((_, index) => keyOrArgMarkers[index] === "k"));
   }
   return batch;
 }
@@ -47,21 +50,21 @@ function parseCommand(kind: BatchKind, label: string, [rawName, ...args]: readon
   if (typeof rawName !== "string" || !/^[\w.]{1,32}$/.test(rawName))
     throw invalid(`${label} must start with a command name, with each argument as a separate element.`);
   const name = rawName.toUpperCase();
-  const rule = commandRules().get(name);
-  if (!rule)
+  const commandRule = commandRules().get(name);
+  if (!commandRule)
     throw invalid(
       `${label} is ${name}, which isn't supported. Transactions run only nonblocking Redis data type commands with ` +
         "explicit keys, and don't need MULTI, EXEC, or WATCH.",
     );
-  if (kind === "read" && !rule.isRead)
+  if (kind === "read" && !commandRule.isRead)
     throw invalid(
       `${label} is ${name}, a write command. Reads may be retried, so have your callback return the write instead.`,
     );
   const commandLabel = `${label} (${name})`;
   const argv = [name, ...args.map((arg, i) => toArgString(arg, i + 1, commandLabel))];
-  checkArgumentCount(commandLabel, argv, rule.arity);
+  checkArgumentCount(commandLabel, argv, commandRule.arity);
   checkSyntax(commandLabel, argv);
-  return { argv, isKey: rule.isKey };
+  return { argv, isKey: commandRule.isKey };
 }
 
 function checkArgumentCount(label: string, [, ...args]: readonly string[], arity: number): void {

@@ -1,5 +1,5 @@
 import { invalid, withLockNames } from "../errors.ts";
-import { buildLockKeys, cancellationKeys, receiptKey } from "../lock-names-and-keys.ts";
+import { buildLockKeys, cancellationKeys, writeReceiptKey } from "../lock-names-and-keys.ts";
 import { redact } from "../store/redact-secrets.ts";
 import type { Reply, RunOptions, Store } from "../store/store.ts";
 import { type AttemptTerms, type Claim, encodeQueueEntry, mutex } from "./attempt-types.ts";
@@ -66,7 +66,7 @@ export interface TransactionCommands extends RetryReporting {
     reads: CommandBatch,
     names: readonly string[],
     claim: Claim,
-    terms: AttemptTerms,
+    attemptTerms: AttemptTerms,
     options: RunOptions,
   ): Promise<{ readonly lock: AcquireAllReply; readonly work: BatchResult | undefined }>;
   /** Runs the writes and releases the lease, provided it's unexpired and still holds every lock. */
@@ -84,8 +84,8 @@ export function transactionCommands(
   piggybackRunner: PiggybackRunner,
 ): TransactionCommands {
   /** A cluster behind a single endpoint can't be detected until a request fails. */
-  const mapCrossSlotError = <T>(names: readonly string[], request: Promise<T>) =>
-    request.catch((error) => {
+  const mapCrossSlotError = <T>(names: readonly string[], replyPromise: Promise<T>) =>
+    replyPromise.catch((error) => {
       throw detectCrossSlot(store, error) ? crossSlotError(names) : error;
     });
 
@@ -101,25 +101,28 @@ export function transactionCommands(
     },
     async begin(reads, ...acquireArgs) {
       const [{ name }] = acquireArgs;
-      const request = piggybackRunner.acquire({ script: beginTransactionScript, ...reads }, ...acquireArgs);
-      const { lock, work } = await mapCrossSlotError([name], request);
+      const replyPromise = piggybackRunner.acquire(
+        { script: beginTransactionScript, ...reads },
+        ...acquireArgs,
+      );
+      const { lock, work } = await mapCrossSlotError([name], replyPromise);
       const isGranted = lock !== "skipped" && lock.status === "granted";
       return { lock, work: isGranted ? decodeReads(reads, work) : undefined };
     },
-    async beginAll(reads, names, claim, terms, options) {
-      const args = [encodeQueueEntry(namespace, mutex(""), claim, terms), names.length, ...reads.args];
+    async beginAll(reads, names, claim, attemptTerms, options) {
+      const args = [encodeQueueEntry(namespace, mutex(""), claim, attemptTerms), names.length, ...reads.args];
       const keys = [...reads.keys, ...cancellationKeys(namespace, names, claim.attempt)];
-      const request = runScript(beginTransactionAllScript, "acquire", names, args, options, keys);
-      const [lockReply, work] = decodeList(await mapCrossSlotError(names, request));
+      const replyPromise = runScript(beginTransactionAllScript, "acquire", names, args, options, keys);
+      const [lockReply, work] = decodeList(await mapCrossSlotError(names, replyPromise));
       checkReadable(names, decodeList(lockReply));
       const lock = decodeAcquireAll(decodeList(lockReply), names.length);
       return { lock, work: lock.status === "granted" ? decodeReads(reads, work) : undefined };
     },
     async commit(writes, names, { name, fence }, { attempt, owner }, options) {
       const args = [attempt, owner, fence, names.length, ...writes.args];
-      const keys = [...writes.keys, receiptKey(namespace, name, attempt)];
-      const request = runScript(commitTransactionScript, "release", names, args, options, keys);
-      const [wasHeld, status, result] = decodeList(await mapCrossSlotError(names, request));
+      const keys = [...writes.keys, writeReceiptKey(namespace, name, attempt)];
+      const replyPromise = runScript(commitTransactionScript, "release", names, args, options, keys);
+      const [wasHeld, status, result] = decodeList(await mapCrossSlotError(names, replyPromise));
       return {
         wasHeld: decodeFlag(wasHeld),
         work: decodeCommit(writes, decodeString(status), decodeList(result)),
@@ -129,11 +132,11 @@ export function transactionCommands(
 }
 
 function decodeResult({ names, keys, args }: CommandBatch, reply: Reply | undefined): BatchResult {
-  const [status, repliesOrPosition, errorText] = decodeList(reply);
-  if (status === "done" && decodeList(repliesOrPosition).length === names.length)
-    return { status, replies: [...decodeList(repliesOrPosition)] };
+  const [status, repliesOrFailedPosition, errorText] = decodeList(reply);
+  if (status === "done" && decodeList(repliesOrFailedPosition).length === names.length)
+    return { status, replies: [...decodeList(repliesOrFailedPosition)] };
   if (status !== "failed") throw malformedReplyError();
-  const index = decodeInteger(repliesOrPosition, 1, names.length) - 1;
+  const index = decodeInteger(repliesOrFailedPosition, 1, names.length) - 1;
   return { status, index, reason: redact(decodeString(errorText), [...keys, ...args]) };
 }
 
@@ -144,8 +147,8 @@ function decodeResult({ names, keys, args }: CommandBatch, reply: Reply | undefi
 function decodeReads(reads: CommandBatch, reply: Reply | undefined): BatchResult {
   const result = decodeResult(reads, reply);
   if (result.status === "failed") return result;
-  const utf8Counts = decodeList(decodeList(reply)[2]);
-  const index = result.replies.findIndex((value, i) => !isIntactUtf8(value, utf8Counts[i]));
+  const utf8CheckCounts = decodeList(decodeList(reply)[2]);
+  const index = result.replies.findIndex((value, i) => !isIntactUtf8(value, utf8CheckCounts[i]));
   return index < 0 ? result : { status: "failed", index, reason: `a value ${NOT_UTF8_MESSAGE}` };
 }
 

@@ -1,5 +1,5 @@
 import { type HoldfastError, invalid, withLockNames } from "../errors.ts";
-import { buildLockKeys, receiptKey } from "../lock-names-and-keys.ts";
+import { buildLockKeys, writeReceiptKey } from "../lock-names-and-keys.ts";
 import type { Reply, Store } from "../store/store.ts";
 import { detectCrossSlot } from "./cluster-slots.ts";
 import { decodeList, decodeString, malformedReplyError } from "./decode-replies.ts";
@@ -59,16 +59,19 @@ export function valueCommands(
     reportsRetries: store.reportsRetries,
     async acquireAndRead(key, ...acquireArgs) {
       const [{ name }] = acquireArgs;
-      const [recordKey = ""] = buildLockKeys(namespace, name);
+      const [lockRecordKey = ""] = buildLockKeys(namespace, name);
       checkValueKey(namespace, key);
-      if (store.slotOf?.(key) !== store.slotOf?.(recordKey)) throw crossSlotError(key, name);
+      if (store.slotOf?.(key) !== store.slotOf?.(lockRecordKey)) throw crossSlotError(key, name);
       try {
         const script = acquireAndReadScript;
         const { lock, work } = await piggybackRunner.acquire(
           { script, keys: [key], args: [] },
           ...acquireArgs,
         );
-        return { lock, work: lock !== "skipped" && lock.status === "granted" ? decodeRead(work) : undefined };
+        return {
+          lock,
+          work: lock !== "skipped" && lock.status === "granted" ? decodeValueRead(work) : undefined,
+        };
       } catch (error) {
         throw detectCrossSlot(store, error) ? crossSlotError(key, name) : error;
       }
@@ -78,7 +81,7 @@ export function valueCommands(
       const args = [write.read.digest ?? "", write.type, value, ttlMs];
       const script = writeAndReleaseScript;
       const [{ name }, { attempt }] = releaseArgs;
-      const keys = [key, receiptKey(namespace, name, attempt)];
+      const keys = [key, writeReceiptKey(namespace, name, attempt)];
       const { wasHeld, work } = await piggybackRunner.release({ script, keys, args }, ...releaseArgs);
       const status = work === "conflict" ? work : WRITE_ONCE_STATUSES.find((candidate) => candidate === work);
       if (!status) throw malformedReplyError();
@@ -93,10 +96,10 @@ export function checkValueKey(namespace: string, key: string): void {
     throw invalid(`keys that start with "${namespace}:{" belong to Holdfast; choose another key.`);
 }
 
-function decodeRead(reply: Reply): ValueRead {
-  const [status, value = null, digest = null, utf8Counts] = decodeList(reply);
+function decodeValueRead(reply: Reply): ValueRead {
+  const [status, value = null, digest = null, utf8CheckCounts] = decodeList(reply);
   if (status === "found")
-    return isIntactUtf8(value, utf8Counts)
+    return isIntactUtf8(value, utf8CheckCounts)
       ? { value: decodeString(value), digest: decodeString(digest) }
       : "not-text";
   if (status === "missing") return { value: null };

@@ -4,13 +4,13 @@ import { decodeInteger, decodeList } from "./decode-replies.ts";
 export const NOT_UTF8_MESSAGE =
   "is not UTF-8 text, or starts with a byte-order mark that the Redis client drops, so it can't be read intact";
 
-/** `utf8Counts` has the server's counts of the reply's bytes and U+FFFD characters (see `lib/utf8-check.lua`). */
-export function isIntactUtf8(reply: Reply | undefined, utf8Counts: Reply | undefined): boolean {
-  const [byteCount, replacementCount] = decodeList(utf8Counts);
+/** `utf8CheckCounts` has the server's counts of the reply's bytes and U+FFFD characters (see `lib/utf8-check.lua`). */
+export function isIntactUtf8(reply: Reply | undefined, utf8CheckCounts: Reply | undefined): boolean {
+  const [byteCount, replacementCharCount] = decodeList(utf8CheckCounts);
   const receivedText = joinStrings(reply);
   return (
     new TextEncoder().encode(receivedText).length === decodeInteger(byteCount) &&
-    receivedText.split("\uFFFD").length - 1 === decodeInteger(replacementCount)
+    receivedText.split("\uFFFD").length - 1 === decodeInteger(replacementCharCount)
   );
 }
 

@@ -97,13 +97,14 @@ const ARG_KINDS: Readonly<Record<string, readonly [string, (arg: string) => bool
  * Checks rules that the table can't express.
  *
  * @param options - The command's option names in order, including the sign before a stream limit.
- * @param rest - The arguments after the options.
+ * @param argsAfterOptions - The arguments after the options.
  */
-function findOptionConflict(options: string, rest: readonly string[]): string | undefined {
+function findOptionConflict(options: string, argsAfterOptions: readonly string[]): string | undefined {
   // Order matters: Redis accepts a comparison such as IFEQ before NX or XX, but not after.
   if (/[NX]X.* IF/.test(options)) return "cannot have a comparison after NX or XX";
-  if (options.includes("INCR") && rest.length > 2) return "allows only one member with INCR";
-  if (options.includes("IDMP") && rest[0] !== "*") return 'needs the ID "*" with IDMP or IDMPAUTO';
+  if (options.includes("INCR") && argsAfterOptions.length > 2) return "allows only one member with INCR";
+  if (options.includes("IDMP") && argsAfterOptions[0] !== "*")
+    return 'needs the ID "*" with IDMP or IDMPAUTO';
   if (options.includes("LIMIT") && !options.includes("~"))
     return 'needs "~" after MAXLEN or MINID to use LIMIT';
   return undefined;
@@ -115,18 +116,18 @@ function findOptionConflict(options: string, rest: readonly string[]): string | 
  * @throws HoldfastError `invalid-argument` if `args` doesn't match the command's syntax in the table.
  */
 export function checkSyntax(label: string, args: readonly string[]): void {
-  const syntaxRow = Object.entries(WRITE_SYNTAX).find(([names]) =>
+  const commandSyntax = Object.entries(WRITE_SYNTAX).find(([names]) =>
     names.split(" ").includes(args[0] as string),
   );
-  if (!syntaxRow) return;
-  const [fixedSyntax = "", repeatedSyntax] = syntaxRow[1].split("*");
+  if (!commandSyntax) return;
+  const [fixedSyntax = "", repeatedSyntax] = commandSyntax[1].split("*");
   const upperArgs = args.map((arg) => arg.toUpperCase());
   const options: string[] = [];
   let index = 1;
 
-  function consumeArg(kind: string, missingLabel: string): void {
+  function consumeArg(kind: string, missingArgLabel: string): void {
     const arg = args[index];
-    if (arg === undefined) throw invalid(`${label} is missing ${missingLabel}.`);
+    if (arg === undefined) throw invalid(`${label} is missing ${missingArgLabel}.`);
     if (kind === "sign") {
       if (arg !== "~" && arg !== "=") return;
       options.push(arg);
@@ -174,8 +175,8 @@ export function checkSyntax(label: string, args: readonly string[]): void {
   }
   if (repeatedSyntax) {
     const argKinds = repeatedSyntax.trim().split(" ");
-    const missingLabel = `a value in its last ${argKinds.length === 2 ? "pair" : "entry"}`;
-    do for (const kind of argKinds) consumeArg(kind, missingLabel);
+    const missingArgLabel = `a value in its last ${argKinds.length === 2 ? "pair" : "entry"}`;
+    do for (const kind of argKinds) consumeArg(kind, missingArgLabel);
     while (index < args.length);
   }
   if (index < args.length) throw invalid(`argument ${index} of ${label} is not a valid option.`);

@@ -7,7 +7,7 @@ import { type ParsedOptions, parseOptions } from "../lease/acquire-options.ts";
 import { OutageDetector } from "../queue/outage-detector.ts";
 import { msUntilLastPoll } from "../queue/poll-planner.ts";
 import { scheduleWithoutNotifications } from "../queue/poll-schedule.ts";
-import { POLL_WAKE_UP } from "../queue/wake-up-message.ts";
+import { POLL_NOW_MESSAGE } from "../queue/wake-up-message.ts";
 import type { WakeUpStream } from "../queue/wake-up-stream.ts";
 import { checkKnown, checkMs, checkWhole } from "../validate-arguments.ts";
 
@@ -87,9 +87,9 @@ export function createLatch(
   const { count, keepMs = HOUR_MS } = checkKnown(options, ["count", "keepMs"], "latch option");
   checkWhole("count", count, 1, MAX_LATCH_COUNT);
   checkMs("keepMs", keepMs, MIN_LATCH_KEEP_MS, DAY_MS);
-  const readRequest = { count, keepMs, attempt: "", n: 0 };
+  const readCountRequest = { count, keepMs, attempt: "", n: 0 };
 
-  async function wait({ waitMs, signal }: ParsedOptions): Promise<void> {
+  async function waitUntilOpen({ waitMs, signal }: ParsedOptions): Promise<void> {
     signal?.throwIfAborted();
     const startedAt = instant(clock);
     const remainingWaitMs = () => waitMs - elapsedMs(clock, startedAt);
@@ -102,20 +102,20 @@ export function createLatch(
     let isSubscribing = false;
 
     /** Opens the stream, then triggers a poll in case the latch opened before the subscription started. */
-    async function subscribe(): Promise<void> {
+    async function subscribeThenPoll(): Promise<void> {
       if (isSubscribing || wakeUpStream.open || !wakeUpStream.supported) return;
       isSubscribing = true;
       await wakeUpStream.ready();
       isSubscribing = false;
-      if (wakeUpStream.open) inbox.put(POLL_WAKE_UP);
+      if (wakeUpStream.open) inbox.put(POLL_NOW_MESSAGE);
     }
 
     try {
       do {
-        const minBudgetMs = remainingCount === undefined ? SINGLE_POLL_TIMEOUT_MS : 0;
-        const budgetMs = Math.max(Math.min(remainingWaitMs(), POLL_TIMEOUT_MS), minBudgetMs);
+        const minTimeoutMs = remainingCount === undefined ? SINGLE_POLL_TIMEOUT_MS : 0;
+        const budgetMs = Math.max(Math.min(remainingWaitMs(), POLL_TIMEOUT_MS), minTimeoutMs);
         const sentAt = instant(clock);
-        remainingCount = await context.commands.latch(name, readRequest, {
+        remainingCount = await context.commands.latch(name, readCountRequest, {
           signal,
           budgetMs,
           patienceMs: remainingWaitMs(),
@@ -124,7 +124,7 @@ export function createLatch(
         outageDetector.onReply();
         if (remainingCount === 0) return;
         if (remainingWaitMs() <= 0) break;
-        void subscribe();
+        void subscribeThenPoll();
         const pollDelayMs = wakeUpStream.open
           ? HEARTBEAT_POLL_MS * (0.75 + randomFraction(clock) / 4)
           : pollSchedule.next({ position: remainingCount, freeInMs: Number.POSITIVE_INFINITY });
@@ -163,8 +163,8 @@ export function createLatch(
     },
     async wait(options = {}) {
       const checkedOptions = checkKnown(options, ["waitMs", "signal"], "wait option");
-      await context.closeController.run(parseOptions(checkedOptions, context.defaults, false), wait);
+      await context.closeController.run(parseOptions(checkedOptions, context.defaults, false), waitUntilOpen);
     },
-    remaining: async () => context.commands.latch(name, { ...readRequest, keepMs: 0 }, {}),
+    remaining: async () => context.commands.latch(name, { ...readCountRequest, keepMs: 0 }, {}),
   };
 }

@@ -126,7 +126,7 @@ export function createGuard(options: GuardOptions = {}): Guard {
     );
   }
 
-  async function guardedWrite(
+  async function sendGuardedWrite(
     key: string,
     options: GuardedDeleteOptions,
     action: GuardAction,
@@ -149,11 +149,11 @@ export function createGuard(options: GuardOptions = {}): Guard {
       const { ttlMs } = { ...checkOptions(options, ["fence", "ttlMs", "signal"], "guarded write option") };
       if (typeof value !== "string") throw invalid("a guarded value must be a string.");
       if (ttlMs !== undefined) checkMs("ttlMs", ttlMs, 1, 365 * DAY_MS);
-      return guardedWrite(key, options, { type: "set", value, ttlMs });
+      return sendGuardedWrite(key, options, { type: "set", value, ttlMs });
     },
     async delete(key, options) {
       checkOptions(options, ["fence", "signal"], "guarded write option");
-      return guardedWrite(key, options, { type: "delete" });
+      return sendGuardedWrite(key, options, { type: "delete" });
     },
   };
 }

@@ -113,7 +113,7 @@ export interface Election {
 
 const CAMPAIGN_OPTIONS = ["signal", "metadata", "ttlMs", "maxHoldMs"];
 /** Abort reason for a normal loop exit. */
-const STOP_REASON = "the iteration was stopped";
+const LOOP_EXIT_REASON = "the iteration was stopped";
 
 export function createElection(context: LocksContext, name: string): Election {
   const { clock } = context;
@@ -146,18 +146,18 @@ export function createElection(context: LocksContext, name: string): Election {
         // If the lease is due to expire before the next regular poll, poll shortly after the expiry instead. A lease
         // that close to expiring normally means the leader is dead, because a live leader renews much earlier. Jitter
         // keeps observers from polling simultaneously.
-        const jitter = randomFraction(clock);
+        const jitterFraction = randomFraction(clock);
         const leaseRemainingMs = leader
           ? Math.max(leader.expiresAt - clock.wall(), 0)
           : Number.POSITIVE_INFINITY;
         const pollDelayMs = Math.min(
-          intervalMs * (0.75 + jitter / 2),
-          leaseRemainingMs + intervalMs * (0.25 + jitter / 4),
+          intervalMs * (0.75 + jitterFraction / 2),
+          leaseRemainingMs + intervalMs * (0.25 + jitterFraction / 4),
         );
         await sleep(clock, pollDelayMs, controller.signal);
       }
     } catch (error) {
-      if (error !== STOP_REASON) throw error;
+      if (error !== LOOP_EXIT_REASON) throw error;
     } finally {
       removeAbortListener();
     }
@@ -204,7 +204,7 @@ export function createElection(context: LocksContext, name: string): Election {
             next: () => leaderChanges.next(),
             return() {
               // A generator's `return()` waits for the current step, which may be a long sleep, so abort it first.
-              abortWith(controller, STOP_REASON);
+              abortWith(controller, LOOP_EXIT_REASON);
               return leaderChanges.return(undefined);
             },
           };

@@ -61,9 +61,9 @@ export interface Inspection {
   readonly nodes?: readonly InspectedNode[];
 }
 
-export function toInspection(name: string, reply: InspectReply, wallMs: number): Inspection {
+export function toInspection(name: string, reply: InspectReply, nowEpochMs: number): Inspection {
   const { kind, capacity, used, fence, serverNow, waiting, holders, waiters, nodes } = reply;
-  const toLocalTime = (serverMs: number) => Math.floor(wallMs + serverMs - serverNow);
+  const toLocalTime = (serverTimestamp: number) => Math.floor(nowEpochMs + serverTimestamp - serverNow);
   return {
     name,
     kind: kind === "unused" ? undefined : kind,
@@ -117,9 +117,9 @@ export async function listLockPage(
   checkWhole("limit", limit, 1, 1000);
   const { names, inspections, cursor: nextCursor } = await commands.list({ prefix, cursor, limit }, {});
   const replies = inspections ?? (await inspectNames(commands, names));
-  const wallMs = clock.wall();
+  const nowEpochMs = clock.wall();
   const existingLocks = replies.flatMap((reply, i) =>
-    reply && reply.kind !== "unused" ? [toInspection(names[i] ?? "", reply, wallMs)] : [],
+    reply && reply.kind !== "unused" ? [toInspection(names[i] ?? "", reply, nowEpochMs)] : [],
   );
   return { locks: existingLocks, cursor: nextCursor === "0" ? undefined : nextCursor };
 }

@@ -1,10 +1,10 @@
 import { elapsedMs, instant, sleep, systemClock } from "../clock.ts";
 import { type HoldfastError, hasCode, invalid } from "../errors.ts";
 import {
-  RETRY_WINDOW,
+  type OptionsWithRetryWindow,
+  RETRY_WINDOW_KEY,
   type RequestOptions,
   type RetryWindow,
-  type WithRetryWindow,
 } from "../lease/acquire-options.ts";
 import type { Lease } from "../lease/lease.ts";
 import { checkMs, checkObject, checkSignal } from "../validate-arguments.ts";
@@ -33,9 +33,9 @@ const USAGE_SIGNATURE = "lockedIfPossible(locks, name, options, fn)";
 /** The shortest time limit for a request: one slow round trip. */
 const MIN_REQUEST_TIMEOUT_MS = 500;
 /** If a call overruns its time limit by more than this, a blocked thread or a Worker's stale clock delayed it. */
-const MAX_OVERRUN_MS = 250;
+const MAX_TIMEOUT_OVERRUN_MS = 250;
 /**
- * How many times outage detection restarts after a call overruns by `MAX_OVERRUN_MS`. After that, the error is thrown.
+ * How many times outage detection restarts after a call overruns by `MAX_TIMEOUT_OVERRUN_MS`. After that, the error is thrown.
  */
 const MAX_DETECTION_RESTARTS = 3;
 
@@ -84,7 +84,7 @@ export async function lockedIfPossible<T>(
   checkMs("answerWithinMs", answerWithinMs, MIN_REQUEST_TIMEOUT_MS, 60_000);
   checkSignal(options.signal);
 
-  const outcome = await requestUnlessDown(locks, name, options, answerWithinMs, fn);
+  const outcome = await requestLockUnlessDown(locks, name, options, answerWithinMs, fn);
   if ("result" in outcome) return outcome.result;
   const messagePrefix = `lock ${JSON.stringify(name)}: `;
   console.warn(
@@ -97,7 +97,7 @@ export async function lockedIfPossible<T>(
  * Only reports an outage after two `locks.request` calls in a row fail. One failure isn't enough, because a blocked
  * thread or a Worker's stale clock can silently use up a call's time limit.
  */
-async function requestUnlessDown<T>(
+async function requestLockUnlessDown<T>(
   locks: Pick<Mutexes, "request">,
   name: string,
   inputOptions: RequestOptions,
@@ -108,7 +108,7 @@ async function requestUnlessDown<T>(
   // Only the first `locks.request` call uses `attemptId`. A failed call is canceled in the background by its ID. If a
   // later call reused the ID, that cancellation would end its lease.
   const { attemptId: _, ...optionsWithoutAttemptId } = inputOptions;
-  const withRemainingWait = (): RequestOptions =>
+  const optionsWithRemainingWait = (): RequestOptions =>
     inputOptions.waitMs === undefined
       ? optionsWithoutAttemptId
       : { ...optionsWithoutAttemptId, waitMs: inputOptions.waitMs - elapsedMs(systemClock, startedAt) };
@@ -119,7 +119,7 @@ async function requestUnlessDown<T>(
   async function requestWithTimeout(
     timeoutMs: number,
     options: RequestOptions,
-    overrides?: RetryWindow,
+    retryOverrides?: RetryWindow,
   ): Promise<LockRequestOutcome<T>> {
     let sentAt = instant(systemClock);
     let hasStoreResponded = false;
@@ -133,11 +133,11 @@ async function requestUnlessDown<T>(
       onStart: () => (sentAt = instant(systemClock)),
       onRetry: () => (wasRetried = true),
       onBusy: () => (hasStoreResponded = true),
-      ...overrides,
+      ...retryOverrides,
     };
-    const limitedOptions: WithRetryWindow = { ...options, [RETRY_WINDOW]: retryWindow };
+    const timeLimitedOptions: OptionsWithRetryWindow = { ...options, [RETRY_WINDOW_KEY]: retryWindow };
     try {
-      const result = await locks.request(name, limitedOptions, (lease) => {
+      const result = await locks.request(name, timeLimitedOptions, (lease) => {
         hasStoreResponded = true;
         hasCallbackRun = true;
         return fn(lease);
@@ -152,7 +152,7 @@ async function requestUnlessDown<T>(
 
   /** Set while the next call is the one that confirms an outage. */
   let outageConfirmTimeoutMs: number | undefined;
-  for (let options = inputOptions, detectionRestarts = 0; ; options = withRemainingWait()) {
+  for (let options = inputOptions, detectionRestartCount = 0; ; options = optionsWithRemainingWait()) {
     const timeoutMs = outageConfirmTimeoutMs ?? answerWithinMs;
     const outcome = await requestWithTimeout(
       timeoutMs,
@@ -180,13 +180,13 @@ async function requestUnlessDown<T>(
     }
     if (!isStoreDown(error)) {
       // After a temporary failure such as a rate limit, keep trying for the rest of `waitMs`, as `request` does.
-      const nextOptions = withRemainingWait();
+      const nextOptions = optionsWithRemainingWait();
       if (!isTemporaryError(error) || (nextOptions.waitMs !== undefined && nextOptions.waitMs <= 0))
         throw error;
       return { result: await locks.request(name, nextOptions, fn) };
     }
-    if (durationMs > timeoutMs + MAX_OVERRUN_MS) {
-      if (++detectionRestarts > MAX_DETECTION_RESTARTS) throw error;
+    if (durationMs > timeoutMs + MAX_TIMEOUT_OVERRUN_MS) {
+      if (++detectionRestartCount > MAX_DETECTION_RESTARTS) throw error;
       outageConfirmTimeoutMs = undefined;
     } else if (outageConfirmTimeoutMs) {
       return { outage: error };

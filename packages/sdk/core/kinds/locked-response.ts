@@ -105,8 +105,13 @@ export async function lockedResponse(
   } = inputOptions as RequestOptions & DisconnectOptions;
   checkFlag("cancelOnDisconnect", cancelOnDisconnect);
   const options = { ...requestOptions, release, [DEFAULT_MAX_HOLD_KEY]: RESPONSE_MAX_HOLD_MS };
-  const request = (callback: unknown) => locks.request(...args, options, callback);
-  return await respondUnderLock(request, fn as ResponseCallback, requestOptions.signal, cancelOnDisconnect);
+  const requestLock = (callback: unknown) => locks.request(...args, options, callback);
+  return await respondUnderLock(
+    requestLock,
+    fn as ResponseCallback,
+    requestOptions.signal,
+    cancelOnDisconnect,
+  );
 }
 
 type ResponseCallback = (lease: Lease) => Response | Promise<Response>;
@@ -116,21 +121,21 @@ type ResponseCallback = (lease: Lease) => Response | Promise<Response>;
  * also makes `waitUntil` and `close()` wait for the body.
  */
 function respondUnderLock(
-  request: (callback: (lease: Lease) => Promise<void>) => Promise<unknown>,
+  requestLock: (callback: (lease: Lease) => Promise<void>) => Promise<unknown>,
   fn: ResponseCallback,
   signal: AbortSignal | undefined,
   cancelOnDisconnect: boolean,
 ): Promise<Response> {
   return new Promise((resolve, reject) => {
     let response: Response;
-    let relay: BodyRelay | undefined;
+    let bodyRelay: BodyRelay | undefined;
     let stopSignal: AbortSignal | undefined;
     const cancelController = new AbortController();
 
     async function onCancel(reason: unknown): Promise<void> {
       if (!cancelOnDisconnect) return;
       abortWith(cancelController, reason);
-      await lockReleased.catch(() => {});
+      await lockReleasePromise.catch(() => {});
     }
 
     async function runAndRelayBody(lease: Lease): Promise<void> {
@@ -146,26 +151,29 @@ function respondUnderLock(
         if (lossSignal.aborted) responseParts?.body.cancel(lossSignal.reason).catch(() => {});
         lossSignal.throwIfAborted();
         if (!responseParts) return;
-        const newRelay = new BodyRelay(responseParts.body, responseParts.head.headers, { signal, onCancel });
-        resolve(copyResponse(response, { ...responseParts, body: newRelay.body }));
-        relay = newRelay;
-        await relay.readSource(stopSignal ?? lossSignal);
+        const newBodyRelay = new BodyRelay(responseParts.body, responseParts.head.headers, {
+          signal,
+          onCancel,
+        });
+        resolve(copyResponse(response, { ...responseParts, body: newBodyRelay.body }));
+        bodyRelay = newBodyRelay;
+        await bodyRelay.readSource(stopSignal ?? lossSignal);
       } finally {
         combinedSignal?.stop();
-        if (combinedSignal && relay?.sourceCleanup)
-          await raceTimeout(systemClock, STREAM_CANCEL_TIMEOUT_MS, relay.sourceCleanup, lossSignal);
+        if (combinedSignal && bodyRelay?.sourceCleanup)
+          await raceTimeout(systemClock, STREAM_CANCEL_TIMEOUT_MS, bodyRelay.sourceCleanup, lossSignal);
       }
     }
 
     async function handleFailure(error: unknown): Promise<void> {
-      if (!relay) return reject(error);
+      if (!bodyRelay) return reject(error);
       const wasStopRequested = stopSignal?.aborted && error === stopSignal.reason;
-      if (!(await relay.fail(error)) && !wasStopRequested)
+      if (!(await bodyRelay.fail(error)) && !wasStopRequested)
         console.error("holdfast: the body of a lockedResponse failed after its reader disconnected.", error);
     }
 
-    const lockReleased = request(runAndRelayBody);
-    lockReleased.then(() => (relay ? relay.close() : resolve(response)), handleFailure);
+    const lockReleasePromise = requestLock(runAndRelayBody);
+    lockReleasePromise.then(() => (bodyRelay ? bodyRelay.close() : resolve(response)), handleFailure);
   });
 }
 

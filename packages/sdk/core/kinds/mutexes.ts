@@ -6,7 +6,7 @@ import {
 } from "../calls/client-context.ts";
 import {
   acquireLock,
-  type CreateTarget,
+  type CreateLockTarget,
   type RequestArguments,
   requestLock,
   tryAcquireLock,
@@ -19,7 +19,7 @@ import { invalid } from "../errors.ts";
 import type { AcquireOptions, RequestOptions, TryAcquireOptions } from "../lease/acquire-options.ts";
 import type { Lease } from "../lease/lease.ts";
 import { checkName } from "../lock-names-and-keys.ts";
-import { type UpdateFunction, type UpdateOptions, update } from "./update-value.ts";
+import { type UpdateFunction, type UpdateOptions, updateValue } from "./update-value.ts";
 
 /** Named exclusive locks. Arguments are validated before any request is sent. */
 export interface Mutexes extends AsyncDisposable {
@@ -108,19 +108,19 @@ export interface Mutexes extends AsyncDisposable {
  * ```
  */
 export function createMutexes(options: LocksOptions = {}): Mutexes {
-  return createMutexesFor("createMutexes", options);
+  return createMutexesForApi("createMutexes", options);
 }
 
 /** Like `createMutexes`, but messages refer to `apiName`, the function or class that the user called. */
-export function createMutexesFor(apiName: string, options: LocksOptions): Mutexes {
-  const connection = connectToStore(apiName, options, leaseCommands);
-  return buildMutexes(createClientContext(connection, options));
+export function createMutexesForApi(apiName: string, options: LocksOptions): Mutexes {
+  const storeConnection = connectToStore(apiName, options, leaseCommands);
+  return buildMutexes(createClientContext(storeConnection, options));
 }
 
 export type TaskMutexes = Pick<Mutexes, "acquire" | "tryAcquire" | "close">;
 
 /**
- * Like `createMutexesFor`, but omits `update` and `request` to keep them out of job and `once` bundles. The store must
+ * Like `createMutexesForApi`, but omits `update` and `request` to keep them out of job and `once` bundles. The store must
  * support values.
  */
 export function createTaskMutexes(apiName: string, options: LocksOptions): TaskMutexes {
@@ -128,8 +128,8 @@ export function createTaskMutexes(apiName: string, options: LocksOptions): TaskM
   const { close } = context.closeController;
   registerPiggybackContext({ close }, context);
   return {
-    acquire: (name, inputOptions) => acquireLock(context, mutexTarget(name), inputOptions),
-    tryAcquire: (name, inputOptions) => tryAcquireLock(context, mutexTarget(name), inputOptions),
+    acquire: (name, inputOptions) => acquireLock(context, mutexTargetFactory(name), inputOptions),
+    tryAcquire: (name, inputOptions) => tryAcquireLock(context, mutexTargetFactory(name), inputOptions),
     close,
   };
 }
@@ -139,11 +139,11 @@ export function buildMutexes(context: ClientContext): Mutexes {
   if ("values" in context.commands) registerPiggybackContext({ close }, context);
   return makeDisposable<Omit<Mutexes, typeof Symbol.asyncDispose>>(
     {
-      acquire: (name, inputOptions) => acquireLock(context, mutexTarget(name), inputOptions),
-      tryAcquire: (name, inputOptions) => tryAcquireLock(context, mutexTarget(name), inputOptions),
+      acquire: (name, inputOptions) => acquireLock(context, mutexTargetFactory(name), inputOptions),
+      tryAcquire: (name, inputOptions) => tryAcquireLock(context, mutexTargetFactory(name), inputOptions),
       request: <T>(name: string, ...args: RequestArguments<RequestOptions, T>) =>
-        requestLock(context, mutexTarget(name), args, "request(name, options, fn)"),
-      update: (key, fn, inputOptions) => update(context, key, fn, inputOptions),
+        requestLock(context, mutexTargetFactory(name), args, "request(name, options, fn)"),
+      update: (key, fn, inputOptions) => updateValue(context, key, fn, inputOptions),
       close,
     },
     // Leases that can't be released will expire.
@@ -151,7 +151,7 @@ export function buildMutexes(context: ClientContext): Mutexes {
   );
 }
 
-function mutexTarget(name: string): CreateTarget {
+function mutexTargetFactory(name: string): CreateLockTarget {
   return (weight) => {
     checkName(name);
     if (weight !== undefined) throw invalid("weight is only for semaphores.");

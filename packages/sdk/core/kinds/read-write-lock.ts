@@ -2,7 +2,7 @@ import { READ_WRITE_CAPACITY } from "../argument-limits.ts";
 import type { LocksContext } from "../calls/client-context.ts";
 import { createLockMethods, type LockVerbs } from "../calls/lock-methods.ts";
 import { invalid, withLockNames } from "../errors.ts";
-import { convert, MODE_WEIGHTS, type SendConvert } from "../lease/convert-mode.ts";
+import { convertLeaseMode, type SendModeConversion, WEIGHT_BY_MODE } from "../lease/convert-mode.ts";
 import { isHeldLease } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import type { LeaseMode } from "../types.ts";
@@ -37,10 +37,10 @@ export function createReadWriteLock(context: LocksContext, name: string): ReadWr
   const methodsForMode = (mode: LeaseMode) =>
     createLockMethods(context, (weight) => {
       if (weight !== undefined) throw invalid("weight is only for semaphores.");
-      return { name, kind: "readwrite", capacity: READ_WRITE_CAPACITY, weight: MODE_WEIGHTS[mode], mode };
+      return { name, kind: "readwrite", capacity: READ_WRITE_CAPACITY, weight: WEIGHT_BY_MODE[mode], mode };
     });
 
-  const convertTo = (mode: LeaseMode) => async (lease: Lease) => {
+  const createModeConverter = (mode: LeaseMode) => async (lease: Lease) => {
     if (!isHeldLease(lease) || lease.name !== name || !lease.leaseState.mayBeReadWrite)
       throw invalid(
         `the lease must be for the read/write lock ${JSON.stringify(name)} and not nested using "within".`,
@@ -49,11 +49,11 @@ export function createReadWriteLock(context: LocksContext, name: string): ReadWr
     context.closeController.check();
     // Use the client that owns the lease. The client in `context` may use a different namespace or database.
     const { commands } = lease.keeper;
-    const sendConvertNow = commands.convert?.bind(commands) as SendConvert;
+    const sendConvertNow = commands.convert?.bind(commands) as SendModeConversion;
     // Wait for this client's pending releases. The store would reject an upgrade while another read lease remains.
-    const sendAfterReleases: SendConvert = (...convertArgs) =>
+    const sendAfterReleases: SendModeConversion = (...convertArgs) =>
       context.backgroundReleases.after([name], undefined, () => sendConvertNow(...convertArgs));
-    await convert(sendAfterReleases, lease.leaseState, mode).catch((error) => {
+    await convertLeaseMode(sendAfterReleases, lease.leaseState, mode).catch((error) => {
       throw withLockNames(error, [name]);
     });
     lease.checkHeld();
@@ -63,7 +63,7 @@ export function createReadWriteLock(context: LocksContext, name: string): ReadWr
   return {
     read: methodsForMode("shared"),
     write: methodsForMode("exclusive"),
-    downgrade: convertTo("shared"),
-    upgrade: convertTo("exclusive"),
+    downgrade: createModeConverter("shared"),
+    upgrade: createModeConverter("exclusive"),
   };
 }

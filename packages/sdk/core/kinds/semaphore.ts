@@ -31,15 +31,19 @@ export function createSemaphore(
 ): Semaphore {
   const checkPermits = (permits: unknown) => checkWhole("permits", permits, 1, MAX_PERMITS);
   let capacity = checkPermits(checkKnown(options, ["permits"], "semaphore option").permits);
-  const createTarget = (weight = 1): Target => {
+  const createLockTarget = (weight = 1): Target => {
     checkWhole("weight", weight, 1, capacity);
     return { name, kind: "semaphore", capacity, weight, mode: "shared" };
   };
   return {
-    ...createLockMethods(context, createTarget),
+    ...createLockMethods(context, createLockTarget),
     async resize(permits) {
       checkPermits(permits);
-      await context.commands.resize({ ...createTarget(), capacity: permits }, randomToken(context.clock), {});
+      await context.commands.resize(
+        { ...createLockTarget(), capacity: permits },
+        randomToken(context.clock),
+        {},
+      );
       capacity = permits;
     },
   };

@@ -54,14 +54,14 @@ const UNKNOWN_OUTCOME_TEXT: UnknownOutcomeText = {
 };
 
 /** Reads are sent with the acquire, and writes with the release. */
-export async function transaction<Replies>(
+export async function runTransaction<Replies>(
   context: LocksContext,
-  locks: string | readonly string[],
+  lockNames: string | readonly string[],
   inputReads: readonly RedisCommand[],
   fn: TransactionFunction<Replies>,
   inputOptions: TransactionOptions = {},
 ): Promise<TransactionResult<Replies>> {
-  const { names, release, options } = parseTransaction(context, locks, fn, inputOptions);
+  const { names, release, options } = parseTransactionArgs(context, lockNames, fn, inputOptions);
   const { transactions } = context.commands as StoreCommands;
   if (!transactions)
     throw invalid(
@@ -78,18 +78,22 @@ export async function transaction<Replies>(
       const readReplies = read.replies as Replies;
       const writeBatch = transactions.prepare("write", (await fn(readReplies, lease)) ?? [], names);
       if (writeBatch.names.length === 0) return { written: false, readReplies, writeReplies: [] };
-      const result = await releaseWithWrites(transactions, lease, UNKNOWN_OUTCOME_TEXT, (...releaseArgs) =>
-        transactions.commit(writeBatch, names, ...releaseArgs),
+      const commitResult = await releaseWithWrites(
+        transactions,
+        lease,
+        UNKNOWN_OUTCOME_TEXT,
+        (...releaseArgs) => transactions.commit(writeBatch, names, ...releaseArgs),
       );
-      if (result.status === "failed") throw commandFailedError("write", writeBatch, result, names);
-      return { written: true, readReplies, writeReplies: result.replies };
+      if (commitResult.status === "failed")
+        throw commandFailedError("write", writeBatch, commitResult, names);
+      return { written: true, readReplies, writeReplies: commitResult.replies };
     });
   });
 }
 
 async function acquireAndRead(
   context: LocksContext,
-  transactions: TransactionCommands,
+  transactionCommands: TransactionCommands,
   names: readonly string[],
   readBatch: CommandBatch,
   options: ParsedOptions,
@@ -101,31 +105,31 @@ async function acquireAndRead(
       firstName,
       options,
       acquire,
-      (...acquireArgs) => transactions.begin(readBatch, ...acquireArgs),
+      (...acquireArgs) => transactionCommands.begin(readBatch, ...acquireArgs),
     );
     return { lease: lease as HeldLease, read: work as BatchResult };
   }
   let read: BatchResult | undefined;
-  const sendWithPiggyback: LockCommands["acquireAll"] = async (...acquireArgs) => {
-    const { lock, work } = await transactions.beginAll(readBatch, ...acquireArgs);
+  const acquireAllWithReads: LockCommands["acquireAll"] = async (...acquireArgs) => {
+    const { lock, work } = await transactionCommands.beginAll(readBatch, ...acquireArgs);
     read = work;
     return lock;
   };
   const lease = await context.closeController.run(options, (callOptions) =>
     context.backgroundReleases.after(names, callOptions.signal, () =>
-      acquireAll(context.current, names, callOptions, sendWithPiggyback),
+      acquireAll(context.current, names, callOptions, acquireAllWithReads),
     ),
   );
   return { lease: lease as HeldLease, read: read as BatchResult };
 }
 
-function parseTransaction(
+function parseTransactionArgs(
   context: LocksContext,
-  locks: unknown,
+  lockNames: unknown,
   fn: unknown,
   inputOptions: TransactionOptions,
 ) {
-  const nameList = typeof locks === "string" ? [locks] : locks;
+  const nameList = typeof lockNames === "string" ? [lockNames] : lockNames;
   if (!Array.isArray(nameList) || nameList.length === 0 || nameList.length > MAX_LOCKS_PER_WRITE)
     throw invalid(`transaction needs a lock name or an array of 1 to ${MAX_LOCKS_PER_WRITE} names.`);
   const names = checkNames(nameList);
@@ -144,19 +148,19 @@ function parseTransaction(
 }
 
 function commandFailedError(
-  kind: BatchKind,
+  batchKind: BatchKind,
   batch: CommandBatch,
   failure: BatchFailure,
   names: readonly string[],
 ): unknown {
   const { index, reason = "the Redis error reply was lost" } = failure;
-  const appliedWrites = kind === "write" ? index : 0;
-  const appliedText =
-    appliedWrites === 1 ? "The write before it was" : `The ${appliedWrites} writes before it were`;
+  const appliedWriteCount = batchKind === "write" ? index : 0;
+  const appliedWritesText =
+    appliedWriteCount === 1 ? "The write before it was" : `The ${appliedWriteCount} writes before it were`;
   const outcomeText =
-    appliedWrites === 0
+    appliedWriteCount === 0
       ? "Nothing was written."
-      : `${appliedText} applied, and Redis doesn't roll back. No later writes ran.`;
-  const message = `${kind} ${index + 1} of the transaction (${batch.names[index]}) failed: ${reason}. ${outcomeText}`;
-  return withLockNames(new CommandFailedError(message, appliedWrites), names);
+      : `${appliedWritesText} applied, and Redis doesn't roll back. No later writes ran.`;
+  const message = `${batchKind} ${index + 1} of the transaction (${batch.names[index]}) failed: ${reason}. ${outcomeText}`;
+  return withLockNames(new CommandFailedError(message, appliedWriteCount), names);
 }

@@ -49,13 +49,13 @@ export interface UpdateOptions extends Omit<RequestOptions, "attemptId" | "withi
 type ValueTtls = { readonly [Name in "valueTtlMs" | "initialValueTtlMs"]: number | undefined };
 
 /** The read is sent with the acquire, and the write with the release. */
-export async function update(
+export async function updateValue(
   context: ClientContext,
   key: string,
   fn: UpdateFunction,
   inputOptions: UpdateOptions = {},
 ): Promise<string | null> {
-  const { name, ttls, release, options } = parseUpdate(context, key, fn, inputOptions);
+  const { name, ttls, release, options } = parseUpdateArgs(context, key, fn, inputOptions);
   const { values } = context.commands as StoreLeaseCommands;
   if (!values)
     throw invalid(
@@ -75,15 +75,15 @@ export async function update(
     return runUnderLease(context, lease, release, async () => {
       if (readResult === "not-text") throw notUtf8Error(key, name);
       if (typeof readResult !== "object") throw wrongTypeError(key, name);
-      const value = checkCallbackResult(await fn(readResult.value, lease));
-      if (value === undefined) return readResult.value;
-      await writeIfHeld(values, lease, key, planWrite(readResult, value, ttls));
-      return value;
+      const newValue = checkCallbackResult(await fn(readResult.value, lease));
+      if (newValue === undefined) return readResult.value;
+      await writeIfHeld(values, lease, key, buildValueWrite(readResult, newValue, ttls));
+      return newValue;
     });
   });
 }
 
-function planWrite(read: ValueSnapshot, value: string | null, ttls: ValueTtls): ValueWrite {
+function buildValueWrite(read: ValueSnapshot, value: string | null, ttls: ValueTtls): ValueWrite {
   if (value === null) return { read, type: "delete" };
   // The write only applies if the key is unchanged, so the read reliably shows whether the key is new.
   const ttlMs = ttls.valueTtlMs ?? (read.value === null ? ttls.initialValueTtlMs : undefined);
@@ -92,23 +92,33 @@ function planWrite(read: ValueSnapshot, value: string | null, ttls: ValueTtls): 
 
 /** @throws HoldfastError `unknown-outcome` if the key may have been written. Any other error means it wasn't. */
 async function writeIfHeld(
-  values: ValueCommands,
+  valueCommands: ValueCommands,
   lease: HeldLease,
   key: string,
-  write: ValueWrite,
+  valueWrite: ValueWrite,
 ): Promise<void> {
   const unknownOutcomeText = {
     outcome: `the key ${JSON.stringify(key)} may or may not have been written; if you retry, check the value before reapplying the change.`,
     stopped: "the database stopped the write partway, and the key changed before the retry.",
   };
-  const { status } = await releaseWithWrites(values, lease, unknownOutcomeText, async (...releaseArgs) => {
-    const { wasHeld, work } = await values.writeAndRelease(key, write, ...releaseArgs);
-    return { wasHeld, work: { status: work } };
-  });
-  if (status === "conflict") throw conflictError(key, lease.name, write.read);
+  const { status } = await releaseWithWrites(
+    valueCommands,
+    lease,
+    unknownOutcomeText,
+    async (...releaseArgs) => {
+      const { wasHeld, work } = await valueCommands.writeAndRelease(key, valueWrite, ...releaseArgs);
+      return { wasHeld, work: { status: work } };
+    },
+  );
+  if (status === "conflict") throw conflictError(key, lease.name, valueWrite.read);
 }
 
-function parseUpdate(context: ClientContext, key: string, fn: UpdateFunction, inputOptions: UpdateOptions) {
+function parseUpdateArgs(
+  context: ClientContext,
+  key: string,
+  fn: UpdateFunction,
+  inputOptions: UpdateOptions,
+) {
   if (
     typeof key !== "string" ||
     key.length === 0 ||
@@ -171,8 +181,9 @@ function notUtf8Error(key: string, name: string): unknown {
   return withLockNames(new HoldfastError("kind-mismatch", message), [name]);
 }
 
-function conflictError(key: string, name: string, read: ValueSnapshot): unknown {
-  const changeDescription = read.value === null ? "was created" : "expired or was changed or deleted";
+function conflictError(key: string, name: string, valueSnapshot: ValueSnapshot): unknown {
+  const changeDescription =
+    valueSnapshot.value === null ? "was created" : "expired or was changed or deleted";
   const message =
     `the key ${JSON.stringify(key)} ${changeDescription} while the update callback ran, so nothing was written. Call update again ` +
     "to use the current value. If this happens often, another writer isn't using the same lock and namespace.";

@@ -141,8 +141,8 @@ export const OPTIONS = {
   /** Rounds down and clamps to 0, because the time remaining until a deadline can be fractional or negative. */
   waitMs(input: unknown = 10_000): number {
     if (input === Number.POSITIVE_INFINITY) return input;
-    const ms = typeof input === "number" ? Math.max(Math.floor(input), 0) : input;
-    return checkMs("waitMs", ms, 0, MAX_WAIT_MS, " or Infinity");
+    const roundedWaitMs = typeof input === "number" ? Math.max(Math.floor(input), 0) : input;
+    return checkMs("waitMs", roundedWaitMs, 0, MAX_WAIT_MS, " or Infinity");
   },
   /** Validated in `parseOptions`, because the default depends on the call. */
   renew: (input?: unknown): Renewal | undefined => input as Renewal | undefined,
@@ -181,9 +181,9 @@ const WAIT_ONLY_OPTIONS: Readonly<Record<Exclude<keyof AcquireOptions, keyof Try
 };
 
 /** @throws HoldfastError `invalid-argument` if an option only applies to calls that wait. */
-export function checkTryAcquireOptions(input: object): void {
+export function checkTryAcquireOptions(options: object): void {
   for (const [option, isUnsupported] of Object.entries(WAIT_ONLY_OPTIONS))
-    if (isUnsupported && option in input)
+    if (isUnsupported && option in options)
       throw invalid(`tryAcquire doesn't wait; use acquire() for "${option}".`);
 }
 
@@ -193,7 +193,7 @@ const KNOWN_OPTIONS = Object.keys(OPTIONS) as (keyof AcquireOptions)[];
  * @internal Key for an option that sets request timeouts until the lock is found busy. Used by jobs, `once`, and
  * `lockedIfPossible`, which have their own deadlines.
  */
-export const RETRY_WINDOW: unique symbol = /* @__PURE__ */ Symbol.for("holdfast.patience");
+export const RETRY_WINDOW_KEY: unique symbol = /* @__PURE__ */ Symbol.for("holdfast.patience");
 /** @internal */
 export type RetryWindow = RunOptions & {
   /** Called when the time limits start to apply, which may be after a wait for the event stream. */
@@ -201,7 +201,7 @@ export type RetryWindow = RunOptions & {
   readonly onBusy?: () => void;
 };
 /** @internal */
-export type WithRetryWindow = AcquireOptions & { readonly [RETRY_WINDOW]?: RetryWindow };
+export type OptionsWithRetryWindow = AcquireOptions & { readonly [RETRY_WINDOW_KEY]?: RetryWindow };
 
 /** @internal Key for a call's default renewal limit, used when neither the call nor the client sets `renew`. */
 export const DEFAULT_MAX_HOLD_KEY: unique symbol = /* @__PURE__ */ Symbol.for("holdfast.usualHoldMs");
@@ -222,7 +222,7 @@ export type ParsedOptions = {
    * immediately.
    */
   readonly mayCancel?: Promise<boolean> | undefined;
-  /** See {@link RETRY_WINDOW}. */
+  /** See {@link RETRY_WINDOW_KEY}. */
   readonly retryWindow?: RetryWindow | undefined;
 };
 
@@ -239,57 +239,59 @@ export interface ParsedDefaults {
  *
  * @param signal - Aborts when the client is closed.
  */
-export function parseDefaults(input: DefaultOptions = {}, signal?: AbortSignal): ParsedDefaults {
-  const checkedInput: AcquireOptions = checkKnown(input, DEFAULT_OPTION_NAMES, "default");
+export function parseDefaults(inputDefaults: DefaultOptions = {}, signal?: AbortSignal): ParsedDefaults {
+  const checkedInput: AcquireOptions = checkKnown(inputDefaults, DEFAULT_OPTION_NAMES, "default");
   const parsedValues = Object.fromEntries(
     KNOWN_OPTIONS.map((name) => [name, OPTIONS[name](checkedInput[name] as never)]),
   );
   const options = { ...parsedValues, signal, metadataJson: "" } as ParsedOptions;
   return {
-    base: applyMaxHold(options, false, input),
-    renewed: applyMaxHold(options, true, input),
-    release: checkReleaseMode(input.release),
+    base: applyMaxHold(options, false, inputDefaults),
+    renewed: applyMaxHold(options, true, inputDefaults),
+    release: checkReleaseMode(inputDefaults.release),
     ttlMs: options.ttlMs,
   };
 }
 
 /** @param extraKeys - Additional option names that the caller validates itself. */
 export function parseOptions(
-  input: AcquireOptions | undefined,
+  inputOptions: AcquireOptions | undefined,
   { base, renewed, ttlMs }: ParsedDefaults,
   renewByDefault: boolean,
   extraKeys: readonly string[] = [],
 ): ParsedOptions {
-  if (input === undefined) return renewByDefault ? renewed : base;
+  if (inputOptions === undefined) return renewByDefault ? renewed : base;
   const parsedOptions: { -readonly [Name in keyof ParsedOptions]: ParsedOptions[Name] } = { ...base, ttlMs };
-  for (const [name, value] of Object.entries(checkKnown(input, [...KNOWN_OPTIONS, ...extraKeys], "option")))
+  for (const [name, value] of Object.entries(
+    checkKnown(inputOptions, [...KNOWN_OPTIONS, ...extraKeys], "option"),
+  ))
     if (value !== undefined && !extraKeys.includes(name))
       Object.assign(parsedOptions, { [name]: OPTIONS[name as keyof AcquireOptions](value) });
-  parsedOptions.retryWindow = (input as WithRetryWindow)[RETRY_WINDOW];
+  parsedOptions.retryWindow = (inputOptions as OptionsWithRetryWindow)[RETRY_WINDOW_KEY];
   parsedOptions.metadataJson = checkMetadata(parsedOptions.metadata);
-  const defaultMaxHoldMs = (input as { [DEFAULT_MAX_HOLD_KEY]?: number })[DEFAULT_MAX_HOLD_KEY];
+  const defaultMaxHoldMs = (inputOptions as { [DEFAULT_MAX_HOLD_KEY]?: number })[DEFAULT_MAX_HOLD_KEY];
   if (defaultMaxHoldMs && parsedOptions.renew === undefined)
     parsedOptions.renew = { maxHoldMs: Math.max(defaultMaxHoldMs, parsedOptions.ttlMs) };
-  return applyMaxHold(parsedOptions, renewByDefault, input);
+  return applyMaxHold(parsedOptions, renewByDefault, inputOptions);
 }
 
-export function checkReleaseMode(input: unknown = "await"): ReleaseMode {
-  if (input === "await" || input === "background") return input;
+export function checkReleaseMode(releaseMode: unknown = "await"): ReleaseMode {
+  if (releaseMode === "await" || releaseMode === "background") return releaseMode;
   throw invalid('release must be "await" or "background".');
 }
 
-export function checkTtl(value: unknown): number {
-  return checkMs("ttlMs", value, MIN_TTL_MS, DAY_MS);
+export function checkTtl(ttlMs: unknown): number {
+  return checkMs("ttlMs", ttlMs, MIN_TTL_MS, DAY_MS);
 }
 
-/** A lease can't outlast `maxHoldMs`, so this shortens a default TTL to fit, and rejects a longer TTL in `input`. */
+/** A lease can't outlast `maxHoldMs`, so this shortens a default TTL to fit, and rejects a longer TTL in `inputOptions`. */
 function applyMaxHold(
   options: ParsedOptions,
   renewByDefault: boolean,
-  input: TryAcquireOptions,
+  inputOptions: TryAcquireOptions,
 ): ParsedOptions {
   const { renew = renewByDefault, ttlMs } = options;
-  const maxHoldMs = parseMaxHoldMs(renew, input.ttlMs ? ttlMs : MIN_TTL_MS);
+  const maxHoldMs = parseMaxHoldMs(renew, inputOptions.ttlMs ? ttlMs : MIN_TTL_MS);
   return { ...options, maxHoldMs, ttlMs: Math.min(ttlMs, maxHoldMs || ttlMs) };
 }
 

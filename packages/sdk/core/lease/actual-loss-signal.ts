@@ -9,9 +9,10 @@ import type { Lease } from "./lease.ts";
 export function actualLossSignal(lease: Lease): AbortSignal {
   const { signal } = lease;
   if (!isHeldLease(lease)) return signal;
-  const state = lease.leaseState;
+  const leaseState = lease.leaseState;
   const lossController = new AbortController();
-  const abortOnLoss = () => state.onEnd(() => state.loss && abortWith(lossController, signal.reason));
+  const abortOnLoss = () =>
+    leaseState.onEnd(() => leaseState.loss && abortWith(lossController, signal.reason));
   if (signal.aborted) abortOnLoss();
   else onAbort(signal, abortOnLoss);
   return polyfillSignal(lossController.signal);

@@ -17,23 +17,27 @@ export interface AdoptOptions {
 }
 
 /** The holder must not rely on the lease until the store confirms it. */
-export function adopt(manager: LeaseManager, value: unknown, options: AdoptOptions = {}): Lease {
+export function adoptLease(
+  manager: LeaseManager,
+  serializedLease: unknown,
+  options: AdoptOptions = {},
+): Lease {
   const { renew = false } = checkKnown(options, ["renew"], "adopt option");
-  const leaseInfo = parseLeaseJSON(value);
+  const leaseInfo = parseLeaseJSON(serializedLease);
   const maxHoldMs = parseMaxHoldMs(renew, leaseInfo.ttlMs);
   // The holder can't rely on this deadline, because `expiresAt` comes from another process's clock. The deadline only
   // exists to end a lease that's never extended. Set it at least one TTL away: the lease can have that much time left,
   // or more if the sender extended it by a longer duration.
-  const { expiresAt } = value as LeaseJSON;
+  const { expiresAt } = serializedLease as LeaseJSON;
   const reportedRemainingMs = expiresAt - Math.max(manager.clock.wall(), leaseInfo.acquiredAt);
   const ms = Math.max(leaseValidityMs(leaseInfo.ttlMs), Math.min(reportedRemainingMs, DAY_MS));
   const deadline = { from: instant(manager.clock), ms };
   return startLease(manager, leaseInfo, deadline, { maxHoldMs, origin: "adopted" });
 }
 
-function parseLeaseJSON(value: unknown): LeaseInfo {
-  const leaseJson = value as LeaseJSON;
-  const version: unknown = (value as Partial<LeaseJSON> | null | undefined)?.version;
+function parseLeaseJSON(serializedLease: unknown): LeaseInfo {
+  const leaseJson = serializedLease as LeaseJSON;
+  const version: unknown = (serializedLease as Partial<LeaseJSON> | null | undefined)?.version;
   if (typeof version === "number" && version > 1)
     throw invalid("adopt: this lease's JSON is from a newer version of Holdfast; upgrade this client.");
   if (version !== 1) throw invalid("adopt() needs the object from lease.toJSON(); parse JSON text first.");
@@ -41,7 +45,7 @@ function parseLeaseJSON(value: unknown): LeaseInfo {
   const { names = [leaseJson.name], fences = [leaseJson.fence], weight = 1 } = leaseJson;
   const kind: LockKind = leaseJson.kind ?? "mutex";
   checkTtl(ttlMs);
-  const fieldValidity = {
+  const isValidByField = {
     names: Array.isArray(names) && names.length > 0,
     kind: ["mutex", "readwrite", "semaphore"].includes(kind),
     weight: isNonNegativeInteger(weight),
@@ -54,7 +58,7 @@ function parseLeaseJSON(value: unknown): LeaseInfo {
     acquiredAt: isNonNegativeInteger(acquiredAt),
     expiresAt: isNonNegativeInteger(expiresAt),
   };
-  for (const [field, isValid] of Object.entries(fieldValidity))
+  for (const [field, isValid] of Object.entries(isValidByField))
     if (!isValid) throw invalid(`adopt: the lease's ${field} is invalid.`);
   for (const name of names) checkName(name);
   const claim = { owner, attempt: attemptId };

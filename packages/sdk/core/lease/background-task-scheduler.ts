@@ -3,7 +3,7 @@ import type { SlotOf } from "../commands/cluster-slots.ts";
 import type { RunInAsyncContext } from "../request-scope.ts";
 import { RequestBatcher, type Task } from "./request-batcher.ts";
 
-export interface Scheduler {
+export interface BackgroundTaskScheduler {
   add(task: Task): void;
   delete(task: Task): void;
   /** Call whenever the store responds, to resume tasks that are waiting out an outage. */
@@ -16,24 +16,24 @@ export interface Scheduler {
  *
  * A request for a single task runs in that task's async context. Everything else runs in the `inSharedContext` context.
  */
-export function createScheduler(
+export function createTaskScheduler(
   clock: Clock,
   inSharedContext: RunInAsyncContext,
-  slotOf: SlotOf = () => 0,
-): Scheduler {
+  clusterSlotOf: SlotOf = () => 0,
+): BackgroundTaskScheduler {
   const batcherBySlots = new Map<string, RequestBatcher>();
   const batcherByTask = new WeakMap<Task, RequestBatcher>();
 
   function getBatcher({ names }: Task): RequestBatcher {
-    const slotsKey = [...new Set(names.map(slotOf))].join();
+    const clusterSlotsKey = [...new Set(names.map(clusterSlotOf))].join();
     const batcher =
-      batcherBySlots.get(slotsKey) ??
+      batcherBySlots.get(clusterSlotsKey) ??
       new RequestBatcher(
         clock,
         inSharedContext,
-        () => batcherBySlots.get(slotsKey) === batcher && batcherBySlots.delete(slotsKey),
+        () => batcherBySlots.get(clusterSlotsKey) === batcher && batcherBySlots.delete(clusterSlotsKey),
       );
-    batcherBySlots.set(slotsKey, batcher);
+    batcherBySlots.set(clusterSlotsKey, batcher);
     return batcher;
   }
 

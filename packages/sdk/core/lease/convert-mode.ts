@@ -1,14 +1,14 @@
 import { READ_WRITE_CAPACITY } from "../argument-limits.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
 import { HoldfastError, hasCode } from "../errors.ts";
-import { retryOptionsFor } from "../store/retry.ts";
+import { retryOptionsWithin } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
 import type { LeaseMode } from "../types.ts";
 import type { LeaseState } from "./lease-state.ts";
 
-export type SendConvert = LockCommands["convert"];
+export type SendModeConversion = LockCommands["convert"];
 
-export const MODE_WEIGHTS: Readonly<Record<LeaseMode, number>> = {
+export const WEIGHT_BY_MODE: Readonly<Record<LeaseMode, number>> = {
   shared: 1,
   exclusive: READ_WRITE_CAPACITY,
 };
@@ -20,15 +20,19 @@ const OUTDATED_FENCE = 0;
  *
  * @throws HoldfastError `refused` if there are other readers; LockLostError.
  */
-export function convert(sendConvert: SendConvert, lease: LeaseState, mode: LeaseMode): Promise<void> {
+export function convertLeaseMode(
+  sendModeConversion: SendModeConversion,
+  lease: LeaseState,
+  mode: LeaseMode,
+): Promise<void> {
   return lease.inTurn(async () => {
-    await fetchMode(sendConvert, lease, retryOptionsFor(lease.budgetMs()));
+    await fetchLockMode(sendModeConversion, lease, retryOptionsWithin(lease.budgetMs()));
     // If an earlier conversion got no response, it may have changed the fencing token. Resend that conversion first to
     // learn the current token.
     const pendingMode = lease.unansweredConversion;
     if (pendingMode !== undefined && pendingMode !== mode)
-      await sendConversion(sendConvert, lease, pendingMode);
-    const status = await sendConversion(sendConvert, lease, mode);
+      await convertAndRecordMode(sendModeConversion, lease, pendingMode);
+    const status = await convertAndRecordMode(sendModeConversion, lease, mode);
     if (status === "refused")
       throw new HoldfastError(
         "refused",
@@ -38,23 +42,29 @@ export function convert(sendConvert: SendConvert, lease: LeaseState, mode: Lease
   });
 }
 
-async function sendConversion(sendConvert: SendConvert, lease: LeaseState, mode: LeaseMode): Promise<string> {
+async function convertAndRecordMode(
+  sendModeConversion: SendModeConversion,
+  lease: LeaseState,
+  mode: LeaseMode,
+): Promise<string> {
   lease.checkHeld();
   const { name, fence, terms: previousTerms } = lease;
-  const weight = MODE_WEIGHTS[mode];
+  const weight = WEIGHT_BY_MODE[mode];
   // Other readers can join as soon as the request arrives, so stop treating the lease as exclusive now.
   if (mode === "shared") lease.recordMode(mode, weight, fence);
   lease.unansweredConversion = mode;
-  const options = retryOptionsFor(lease.budgetMs());
-  const reply = await sendConvert(name, previousTerms.claim, fence, mode, weight, options).catch((error) => {
-    // Only undo the local mode change on `kind-mismatch`. After any other error, the store may have converted the lease
-    // on an earlier try.
-    if (hasCode(error, "kind-mismatch")) {
-      lease.recordMode(previousTerms.mode, previousTerms.weight, fence);
-      lease.unansweredConversion = undefined;
-    }
-    throw error;
-  });
+  const options = retryOptionsWithin(lease.budgetMs());
+  const reply = await sendModeConversion(name, previousTerms.claim, fence, mode, weight, options).catch(
+    (error) => {
+      // Only undo the local mode change on `kind-mismatch`. After any other error, the store may have converted the lease
+      // on an earlier try.
+      if (hasCode(error, "kind-mismatch")) {
+        lease.recordMode(previousTerms.mode, previousTerms.weight, fence);
+        lease.unansweredConversion = undefined;
+      }
+      throw error;
+    },
+  );
   lease.unansweredConversion = undefined;
   if (reply.status === "converted") lease.recordMode(mode, weight, reply.fence);
   if (reply.status === "lost") lease.lose("taken");
@@ -68,8 +78,8 @@ async function sendConversion(sendConvert: SendConvert, lease: LeaseState, mode:
  * To test each mode, this sends a conversion to that mode with an outdated fencing token. The store treats the request
  * as a retry, so it changes nothing. If the lease is already in that mode, the store returns the current token.
  */
-export async function fetchMode(
-  sendConvert: SendConvert,
+export async function fetchLockMode(
+  sendModeConversion: SendModeConversion,
   lease: LeaseState,
   options: RunOptions,
 ): Promise<void> {
@@ -78,11 +88,18 @@ export async function fetchMode(
   const { claim, mode: knownMode } = terms;
   const otherMode = knownMode === "shared" ? "exclusive" : "shared";
   for (const mode of [knownMode, otherMode] as const) {
-    const reply = await sendConvert(lease.name, claim, OUTDATED_FENCE, mode, MODE_WEIGHTS[mode], options);
+    const reply = await sendModeConversion(
+      lease.name,
+      claim,
+      OUTDATED_FENCE,
+      mode,
+      WEIGHT_BY_MODE[mode],
+      options,
+    );
     // Another call finished first, or this client converted the lease in the meantime.
     if (lease.terms !== terms) return;
     if (reply.status !== "converted") continue;
-    lease.recordMode(mode, MODE_WEIGHTS[mode], reply.fence);
+    lease.recordMode(mode, WEIGHT_BY_MODE[mode], reply.fence);
     lease.isModeKnown = true;
     return;
   }

@@ -4,13 +4,13 @@ import type { StoreLeaseCommands } from "../commands/lease-commands.ts";
 import { HoldfastError } from "../errors.ts";
 import type { Emit } from "../events.ts";
 import type { RunOptions } from "../store/store.ts";
-import { fetchMode, type SendConvert } from "./convert-mode.ts";
+import { fetchLockMode, type SendModeConversion } from "./convert-mode.ts";
 import type { LeaseState } from "./lease-state.ts";
 import { splitIntoChunks } from "./request-chunks.ts";
 
 /** Mutex-only clients don't have `convert`. */
-export type ManagerCommands = StoreLeaseCommands & {
-  readonly convert?: SendConvert;
+export type LeaseManagerCommands = StoreLeaseCommands & {
+  readonly convert?: SendModeConversion;
   /** Called when renewal starts, for transports that can keep renewing while this thread is blocked. */
   readonly onRenewal?: ((lease: LeaseState) => void) | undefined;
 };
@@ -18,7 +18,7 @@ export type ManagerCommands = StoreLeaseCommands & {
 export interface ExtendContext {
   readonly clock: Clock;
   readonly emit: Emit;
-  readonly commands: ManagerCommands;
+  readonly commands: LeaseManagerCommands;
 }
 
 export interface LeaseExtension {
@@ -48,13 +48,15 @@ export async function sendExtensions(
   const startedAt = instant(clock);
   const extensionsNeedingMode = extensions.filter(({ lease }) => lease.needsModeCheck);
   const modeCheckErrors =
-    extensionsNeedingMode.length > 0 ? await fetchModes(context, extensionsNeedingMode, options) : undefined;
-  const extendRows = extensions.flatMap(({ lease: { terms }, ttlMs }) =>
+    extensionsNeedingMode.length > 0
+      ? await fetchLeaseModes(context, extensionsNeedingMode, options)
+      : undefined;
+  const leasesToExtend = extensions.flatMap(({ lease: { terms }, ttlMs }) =>
     terms.names.map((name) => ({ name, ...terms.claim, ttlMs })),
   );
-  const replies = await extendNames(context, extendRows, options);
+  const replies = await extendLocks(context, leasesToExtend, options);
   return extensions.map(({ lease }) => {
-    const reply = combineReplies(replies.splice(0, lease.terms.names.length));
+    const reply = combineExtendReplies(replies.splice(0, lease.terms.names.length));
     const modeCheckFailure = modeCheckErrors?.has(lease) && {
       remainingMs: -1,
       error: modeCheckErrors.get(lease),
@@ -63,7 +65,7 @@ export async function sendExtensions(
   });
 }
 
-export function applyExtension(emit: Emit, lease: LeaseState, reply: TimedExtendReply): void {
+export function applyExtendReply(emit: Emit, lease: LeaseState, reply: TimedExtendReply): void {
   const { sentAt, remainingMs, durationMs, error } = reply;
   const { name, fence } = lease;
   if (error !== undefined) {
@@ -76,7 +78,7 @@ export function applyExtension(emit: Emit, lease: LeaseState, reply: TimedExtend
 }
 
 /** Returns an error for each lease whose mode is still unknown. Holders must not rely on those leases yet. */
-async function fetchModes(
+async function fetchLeaseModes(
   { commands }: ExtendContext,
   extensions: readonly LeaseExtension[],
   options: RunOptions,
@@ -84,37 +86,38 @@ async function fetchModes(
   const modeCheckErrors = new Map<LeaseState, unknown>();
   const sendConvert = commands.convert?.bind(commands);
   const fetchLeaseMode = ({ lease }: LeaseExtension) =>
-    sendConvert && fetchMode(sendConvert, lease, options).catch((error) => modeCheckErrors.set(lease, error));
+    sendConvert &&
+    fetchLockMode(sendConvert, lease, options).catch((error) => modeCheckErrors.set(lease, error));
   await Promise.all(extensions.map(fetchLeaseMode));
   return modeCheckErrors;
 }
 
 /** Returns one result per row. Never rejects. */
-export async function extendNames(
+export async function extendLocks(
   { clock, commands }: ExtendContext,
-  extendRows: readonly (Claim & { name: string; ttlMs: number })[],
+  leasesToExtend: readonly (Claim & { name: string; ttlMs: number })[],
   options: RunOptions,
 ): Promise<ExtendReply[]> {
-  async function sendChunk(chunk: typeof extendRows): Promise<ExtendReply[]> {
+  async function sendChunk(chunk: typeof leasesToExtend): Promise<ExtendReply[]> {
     let sentAt = instant(clock);
     const onSend = () => {
       sentAt = instant(clock);
       options.onSend?.();
     };
     try {
-      const remainingTimes = await commands.extend(chunk, { ...options, onSend });
-      return remainingTimes.map((remainingMs) =>
+      const remainingDurations = await commands.extend(chunk, { ...options, onSend });
+      return remainingDurations.map((remainingMs) =>
         remainingMs < 0 ? { sentAt, remainingMs, error: tooFewNodesError() } : { sentAt, remainingMs },
       );
     } catch (error) {
       return chunk.map(() => ({ sentAt, remainingMs: -1, error }));
     }
   }
-  return (await Promise.all(splitIntoChunks(extendRows).map(sendChunk))).flat();
+  return (await Promise.all(splitIntoChunks(leasesToExtend).map(sendChunk))).flat();
 }
 
 /** The lease is lost if any of its locks is. To be safe, time is measured from the earliest request. */
-export function combineReplies(replies: readonly ExtendReply[]): ExtendReply {
+export function combineExtendReplies(replies: readonly ExtendReply[]): ExtendReply {
   const { sentAt } = replies.reduce((earliestReply, nextReply) =>
     nextReply.sentAt.now < earliestReply.sentAt.now ? nextReply : earliestReply,
   );

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { instant, systemClock } from "../clock.ts";
 import { HoldfastError, LockLostError } from "../errors.ts";
-import { leaseFixture } from "./test-leases.ts";
+import { createLeaseFixture } from "./test-leases.ts";
 
 const TTL_MS = 10_000;
 
@@ -10,7 +10,7 @@ afterEach(() => void vi.useRealTimers());
 
 describe("lease.signal when the lease expires while the event loop is blocked", () => {
   const afterComputation = () => {
-    const lease = leaseFixture().hold(TTL_MS);
+    const lease = createLeaseFixture().hold(TTL_MS);
     const { signal } = lease;
     const onAbort = vi.fn();
     signal.addEventListener("abort", onAbort);
@@ -41,7 +41,7 @@ describe("lease.signal when the lease expires while the event loop is blocked", 
 
 describe("a store reply with the lease's remaining time", () => {
   it("doesn't revive a lease that expired while the process was suspended, even if no timer has fired", () => {
-    const { hold, events } = leaseFixture();
+    const { hold, events } = createLeaseFixture();
     const lease = hold(TTL_MS);
     const sentAt = instant(systemClock);
     vi.setSystemTime(Date.now() + TTL_MS - 50);
@@ -51,7 +51,7 @@ describe("a store reply with the lease's remaining time", () => {
   });
 
   it("never shortens the lease", () => {
-    const lease = leaseFixture().hold(TTL_MS);
+    const lease = createLeaseFixture().hold(TTL_MS);
     lease.leaseState.recordRemaining(instant(systemClock), 1000);
     expect(lease.remainingMs()).toBe(9898);
   });
@@ -59,7 +59,7 @@ describe("a store reply with the lease's remaining time", () => {
 
 describe("extend", () => {
   it("requests the original TTL by default", async () => {
-    const { hold, extend } = leaseFixture();
+    const { hold, extend } = createLeaseFixture();
     const lease = hold(TTL_MS);
     await vi.advanceTimersByTimeAsync(5000);
     expect(await lease.extend()).toBe(9898);
@@ -67,7 +67,7 @@ describe("extend", () => {
   });
 
   it("limits each try to a third of the time budget, so retries fit within the lease", async () => {
-    const { hold, extend } = leaseFixture();
+    const { hold, extend } = createLeaseFixture();
     await hold(TTL_MS).extend();
     const { budgetMs = 0, attemptMs = 0 } = extend.mock.calls[0]?.[1] ?? {};
     expect(budgetMs).toBe(9898 - 500);
@@ -75,7 +75,7 @@ describe("extend", () => {
   });
 
   it("measures the new TTL from when the successful retry was sent", async () => {
-    const { hold, extend } = leaseFixture();
+    const { hold, extend } = createLeaseFixture();
     const lease = hold(TTL_MS);
     extend.mockImplementation(async (_, { onSend }) => {
       for (const ms of [1000, 300]) {
@@ -88,7 +88,7 @@ describe("extend", () => {
   });
 
   it("rejects with LockLostError instead of the network error if the lease expires during the call", async () => {
-    const { hold, extend } = leaseFixture();
+    const { hold, extend } = createLeaseFixture();
     extend.mockImplementation(async () => {
       vi.setSystemTime(Date.now() + TTL_MS);
       throw new HoldfastError("unavailable", "no answer");
@@ -97,7 +97,7 @@ describe("extend", () => {
   });
 
   it("rejects and doesn't revive the lease if it's released during the call", async () => {
-    const { hold } = leaseFixture();
+    const { hold } = createLeaseFixture();
     const lease = hold(TTL_MS);
     const [extending, releasing] = await Promise.allSettled([lease.extend(), lease.release()]);
     expect(extending).toMatchObject({ status: "rejected", reason: { code: "invalid-argument" } });
@@ -108,7 +108,7 @@ describe("extend", () => {
 
 describe("release", () => {
   it("returns 'lost' if the lease disappeared from the store early, and 'expired' if its TTL ran out", async () => {
-    const { hold, release } = leaseFixture();
+    const { hold, release } = createLeaseFixture();
     release.mockResolvedValueOnce(false);
     expect(await hold(TTL_MS).release()).toBe("lost");
     release.mockImplementationOnce(async () => {
@@ -124,7 +124,7 @@ describe("release", () => {
   ] as const)(
     "can be called again after failing with %s (requests sent by the first call: %i)",
     async (code, requests) => {
-      const { hold, release, work } = leaseFixture();
+      const { hold, release, work } = createLeaseFixture();
       release.mockRejectedValueOnce(new HoldfastError(code, "no"));
       const lease = hold(TTL_MS);
       await expect(lease.release()).rejects.toMatchObject({ code });
@@ -136,7 +136,7 @@ describe("release", () => {
   );
 
   it("keeps retrying in the background past the original TTL if the lease was extended", async () => {
-    const { hold, release, work } = leaseFixture();
+    const { hold, release, work } = createLeaseFixture();
     const lease = hold(TTL_MS);
     await lease.extend(10 * TTL_MS);
     release.mockRejectedValue(new HoldfastError("unavailable", "no answer"));
@@ -148,7 +148,7 @@ describe("release", () => {
   });
 
   it("emits one released event even if an abort listener also calls release()", async () => {
-    const { hold, events } = leaseFixture();
+    const { hold, events } = createLeaseFixture();
     const lease = hold(TTL_MS);
     lease.signal.addEventListener("abort", () => void lease.release());
     vi.setSystemTime(Date.now() + TTL_MS);
@@ -157,7 +157,7 @@ describe("release", () => {
   });
 
   it("onEnd callbacks run once, whether the lease is released or lost", async () => {
-    const { hold } = leaseFixture();
+    const { hold } = createLeaseFixture();
     const [released, lost] = [hold(TTL_MS), hold(TTL_MS)];
     const ended = vi.fn();
     for (const lease of [released, lost]) lease.leaseState.onEnd(() => ended(lease.name));

@@ -16,7 +16,7 @@ export interface LeaseInfo {
   readonly acquiredAt: number;
 }
 
-export function coversTarget(
+export function coversLockTarget(
   leaseInfo: LeaseInfo,
   { name, kind, weight }: Pick<Target, "name" | "kind" | "weight">,
 ): boolean {
@@ -42,10 +42,10 @@ export function toLeaseJSON(leaseInfo: LeaseInfo, expiresAt: number): LeaseJSON 
 }
 
 /** A lease with at least this fraction of its TTL left is treated as full-length. */
-export const FULL_TTL_FRACTION = 0.9;
+export const NEAR_FULL_TTL_FRACTION = 0.9;
 const MAX_TYPICAL_REPLY_MS = 1000;
 
 /** How much of the TTL can normally elapse before the caller receives the lease. Anything more indicates a stall. */
 export function typicalGrantDelayMs(ttlMs: number): number {
-  return Math.max(ttlMs * (1 - FULL_TTL_FRACTION), MAX_TYPICAL_REPLY_MS);
+  return Math.max(ttlMs * (1 - NEAR_FULL_TTL_FRACTION), MAX_TYPICAL_REPLY_MS);
 }

@@ -26,7 +26,7 @@ export function isAbortedByClose(signal: AbortSignal | undefined): boolean {
   return leaseByCloseReason.has(signal?.reason);
 }
 
-export function closedLeaseOf(signal: AbortSignal): LeaseState | undefined {
+export function findLeaseAbortedByClose(signal: AbortSignal): LeaseState | undefined {
   return leaseByCloseReason.get(signal.reason);
 }
 
@@ -66,11 +66,11 @@ export class LeaseState {
   readonly #emit: Emit;
   readonly #origin: LeaseOrigin;
   readonly #heldSince: Instant;
-  readonly #timer: LeaseTimer;
+  readonly #expiryTimer: LeaseTimer;
   readonly #endListeners: (() => void)[] = [];
   readonly #stopListeners: (() => void)[] = [];
   /** Why the lease's own client is giving it up. */
-  #stopCause: string | undefined;
+  #stopCauseMessage: string | undefined;
   #leaseInfo: LeaseInfo;
   #deadline: Deadline;
   #isConfirmedByStore: boolean;
@@ -86,8 +86,11 @@ export class LeaseState {
     this.#deadline = deadline;
     this.#isConfirmedByStore = origin === "granted";
     this.isModeKnown = origin === "granted" || leaseInfo.kind !== "readwrite";
-    this.#timer = new LeaseTimer(clock, { dueInMs: () => this.leftMs(), onTimer: () => this.expireIfDue() });
-    this.#timer.set();
+    this.#expiryTimer = new LeaseTimer(clock, {
+      dueInMs: () => this.leftMs(),
+      onTimer: () => this.expireIfDue(),
+    });
+    this.#expiryTimer.set();
   }
 
   get terms(): LeaseInfo {
@@ -139,16 +142,16 @@ export class LeaseState {
 
   /** Why the holder must stop: the lease is lost, or its client is about to give it up. */
   get stopReason(): LossReason | undefined {
-    return this.loss ?? (this.#stopCause === undefined ? undefined : "taken");
+    return this.loss ?? (this.#stopCauseMessage === undefined ? undefined : "taken");
   }
 
   /** Whether `close()` aborted the signal. If so, the callback may have stopped partway, so its result is discarded. */
   get isGivenUp(): boolean {
-    return this.#stopCause === CLIENT_CLOSED_CAUSE;
+    return this.#stopCauseMessage === CLIENT_CLOSED_CAUSE;
   }
 
   lostError(reason: LossReason): LockLostError {
-    const cause = reason === "taken" ? this.#stopCause : undefined;
+    const cause = reason === "taken" ? this.#stopCauseMessage : undefined;
     const error = new LockLostError(this.name, this.fence, reason, cause);
     if (this.isGivenUp) leaseByCloseReason.set(error, this);
     return error;
@@ -203,7 +206,7 @@ export class LeaseState {
     if (!this.#isConfirmedByStore || msUntil(this.#clock, deadline) > this.leftMs())
       this.#deadline = deadline;
     this.#isConfirmedByStore = true;
-    this.#timer.set();
+    this.#expiryTimer.set();
   }
 
   recordMode(mode: LeaseMode, weight: number, fence: number): void {
@@ -226,8 +229,8 @@ export class LeaseState {
   /** Aborts the signal before `close()` releases the lease. The lease is still held and renewed. */
   askToStop(): void {
     if (this.hasEnded) return;
-    this.#stopCause ??= CLIENT_CLOSED_CAUSE;
-    flushListeners(this.#stopListeners);
+    this.#stopCauseMessage ??= CLIENT_CLOSED_CAUSE;
+    callAndClearListeners(this.#stopListeners);
   }
 
   abortFollowers(): void {
@@ -243,7 +246,7 @@ export class LeaseState {
 
   /** Marks the lease as lost because its own client is giving it up. The client must then release it in the store. */
   revoke({ isClosing }: { readonly isClosing: boolean }): void {
-    this.#stopCause ??= isClosing ? CLIENT_CLOSED_CAUSE : LEASE_REVOKED_CAUSE;
+    this.#stopCauseMessage ??= isClosing ? CLIENT_CLOSED_CAUSE : LEASE_REVOKED_CAUSE;
     this.lose("taken");
   }
 
@@ -265,7 +268,7 @@ export class LeaseState {
   }
 
   keepAlive(): () => void {
-    return this.#timer.keepAlive();
+    return this.#expiryTimer.keepAlive();
   }
 
   /** @throws LockLostError if the lease is lost, HoldfastError `invalid-argument` if it was released. */
@@ -277,13 +280,13 @@ export class LeaseState {
   }
 
   #notifyEnd(): void {
-    this.#timer.clear();
+    this.#expiryTimer.clear();
     this.abortFollowers();
-    flushListeners(this.#endListeners);
-    flushListeners(this.#stopListeners);
+    callAndClearListeners(this.#endListeners);
+    callAndClearListeners(this.#stopListeners);
   }
 }
 
-function flushListeners(listeners: (() => void)[]): void {
+function callAndClearListeners(listeners: (() => void)[]): void {
   for (const listener of listeners.splice(0)) listener();
 }

@@ -6,7 +6,7 @@ import { backgroundTimer, type Clock, foregroundTimer } from "../clock.ts";
  */
 const MAX_TIMER_DELAY_MS = 1000;
 
-interface TimerOwner {
+interface TimerCallbacks {
   /** Milliseconds until `onTimer` is due, according to whichever clock has advanced more. */
   dueInMs(): number;
   /** Called when due, and possibly earlier. */
@@ -19,26 +19,26 @@ interface TimerOwner {
  */
 export class LeaseTimer {
   readonly #clock: Clock;
-  readonly #owner: TimerOwner;
+  readonly #callbacks: TimerCallbacks;
   #timerHandle: unknown;
   /** When the timer will fire, on the monotonic clock. */
   #firesAt = Number.POSITIVE_INFINITY;
   #keepAliveCount = 0;
 
-  constructor(clock: Clock, owner: TimerOwner) {
+  constructor(clock: Clock, callbacks: TimerCallbacks) {
     this.#clock = clock;
-    this.#owner = owner;
+    this.#callbacks = callbacks;
   }
 
   set(): void {
-    const delayMs = Math.max(Math.min(this.#owner.dueInMs(), MAX_TIMER_DELAY_MS), 0);
+    const delayMs = Math.max(Math.min(this.#callbacks.dueInMs(), MAX_TIMER_DELAY_MS), 0);
     const firesAt = this.#clock.now() + delayMs;
     if (firesAt >= this.#firesAt) return;
     this.#clock.clearTimeout(this.#timerHandle);
     this.#firesAt = firesAt;
     this.#timerHandle = (this.#keepAliveCount > 0 ? foregroundTimer : backgroundTimer)(
       this.#clock,
-      this.#fire,
+      this.#handleTimeout,
       delayMs,
     );
   }
@@ -66,9 +66,9 @@ export class LeaseTimer {
     };
   }
 
-  readonly #fire = (): void => {
+  readonly #handleTimeout = (): void => {
     this.#firesAt = Number.POSITIVE_INFINITY;
-    this.#owner.onTimer();
+    this.#callbacks.onTimer();
     this.set();
   };
 }

@@ -9,7 +9,7 @@ import type { LeaseState } from "./lease-state.ts";
  */
 const LOSS_NOTICED_WINDOW_MS = 50;
 
-export class LossSignal {
+export class LeaseLossSignal {
   readonly #clock: Clock;
   readonly #lease: LeaseState;
   /** Created lazily, because most leases never use it. */

@@ -2,40 +2,41 @@ import type { RunInBackground } from "../background-work.ts";
 import type { Clock, Deadline } from "../clock.ts";
 import type { Emit } from "../events.ts";
 import { captureAsyncContext, type RunInAsyncContext } from "../request-scope.ts";
-import { createScheduler } from "./background-task-scheduler.ts";
-import type { ManagerCommands } from "./extend.ts";
+import { createTaskScheduler } from "./background-task-scheduler.ts";
+import type { LeaseManagerCommands } from "./extend.ts";
 import type { LeaseInfo } from "./lease-info.ts";
 import { type LeaseOrigin, LeaseState } from "./lease-state.ts";
 import { type CleanUp, createCleanUp } from "./orphan-cleanup.ts";
-import { Renewer } from "./renewal-sender.ts";
+import { LeaseRenewer } from "./renewal-sender.ts";
 
 export class LeaseManager {
   readonly clock: Clock;
   readonly emit: Emit;
-  readonly commands: ManagerCommands;
+  readonly commands: LeaseManagerCommands;
   readonly background: RunInBackground;
-  readonly renewer: Renewer;
+  readonly renewer: LeaseRenewer;
   readonly cleanUp: CleanUp;
   readonly leases: Set<LeaseState> = new Set();
   /** Number of pending releases, including background ones. */
   openReleases = 0;
   onHandOver: ((leaseInfo: LeaseInfo) => void) | undefined;
 
-  /** @param inSharedContext - The context for work involving multiple leases. */
+  /** @param runInSharedContext - The context for work involving multiple leases. */
   constructor(
     clock: Clock,
     emit: Emit,
-    commands: ManagerCommands,
+    commands: LeaseManagerCommands,
     background: RunInBackground,
-    inSharedContext: RunInAsyncContext = captureAsyncContext(),
+    runInSharedContext: RunInAsyncContext = captureAsyncContext(),
   ) {
     this.clock = clock;
     this.emit = emit;
     this.commands = commands;
     this.background = background;
     // Use separate schedulers so that after an outage, renewals don't wait behind the cleanup of failed calls.
-    const newScheduler = () => createScheduler(clock, inSharedContext, (name) => commands.slotOf(name));
-    this.renewer = new Renewer({ clock, emit, commands, background }, newScheduler());
+    const newScheduler = () =>
+      createTaskScheduler(clock, runInSharedContext, (name) => commands.slotOf(name));
+    this.renewer = new LeaseRenewer({ clock, emit, commands, background }, newScheduler());
     this.cleanUp = createCleanUp({
       clock,
       background,

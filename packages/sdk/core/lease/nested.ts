@@ -2,12 +2,12 @@ import { MIN_TTL_MS } from "../argument-limits.ts";
 import type { Target } from "../commands/attempt-types.ts";
 import { makeDisposable } from "../disposable.ts";
 import { invalid } from "../errors.ts";
-import { retryOptionsFor } from "../store/retry.ts";
+import { retryOptionsWithin } from "../store/retry.ts";
 import type { ReleaseOutcome } from "../types.ts";
-import { combineReplies, extendNames } from "./extend.ts";
+import { combineExtendReplies, extendLocks } from "./extend.ts";
 import { type HeldLease, isHeldLease } from "./held-lease.ts";
 import type { Lease } from "./lease.ts";
-import { coversTarget } from "./lease-info.ts";
+import { coversLockTarget } from "./lease-info.ts";
 import type { LeaseManager } from "./manager.ts";
 
 /** Links a nested lease to the outermost lease, which exists on the server. Shared across copies of this module. */
@@ -23,31 +23,31 @@ const OUTERMOST_LEASE = Symbol.for("holdfast.outermost");
 export async function createNestedLease(
   manager: LeaseManager,
   outerLease: Lease,
-  target: Target,
+  lockTarget: Target,
   signal: AbortSignal | undefined,
 ): Promise<Lease> {
   const lease = getOutermostLease(outerLease);
-  checkCoversTarget(lease, target);
+  checkLeaseCoversLock(lease, lockTarget);
   signal?.throwIfAborted();
   // Nested work starts immediately, so first verify that an adopted lease is still held.
   if (!lease.leaseState.isConfirmed) await lease.extend();
-  if (lease.keeper.commands !== manager.commands) await checkSameLock(manager, lease, target.name);
-  checkCoversTarget(lease, target);
+  if (lease.keeper.commands !== manager.commands) await checkSameLock(manager, lease, lockTarget.name);
+  checkLeaseCoversLock(lease, lockTarget);
   signal?.throwIfAborted();
-  return createNestedView(lease, target);
+  return createNestedView(lease, lockTarget);
 }
 
 /** @throws HoldfastError `invalid-argument` if `value` isn't a Holdfast lease. */
-export function getOutermostLease(value: Lease): HeldLease {
-  const lease = (value as { [OUTERMOST_LEASE]?: Lease } | null)?.[OUTERMOST_LEASE] ?? value;
+export function getOutermostLease(candidateLease: Lease): HeldLease {
+  const lease = (candidateLease as { [OUTERMOST_LEASE]?: Lease } | null)?.[OUTERMOST_LEASE] ?? candidateLease;
   if (!isHeldLease(lease)) throw invalid('the "within" option must be a lease.');
   return lease;
 }
 
-function checkCoversTarget(lease: HeldLease, target: Target): void {
+function checkLeaseCoversLock(lease: HeldLease, lockTarget: Target): void {
   lease.checkHeld();
-  if (coversTarget(lease.leaseState.terms, target)) return;
-  const { name, kind, weight } = target;
+  if (coversLockTarget(lease.leaseState.terms, lockTarget)) return;
+  const { name, kind, weight } = lockTarget;
   const advice = kind === "readwrite" ? "; to write, upgrade() the read lease" : "";
   throw invalid(
     `the "within" lease on ${JSON.stringify(lease.name)} doesn't cover the ${kind} ${JSON.stringify(name)} with ` +
@@ -64,8 +64,10 @@ async function checkSameLock(
   { leaseState: state }: HeldLease,
   name: string,
 ): Promise<void> {
-  const extendRows = [{ name, ...state.terms.claim, ttlMs: MIN_TTL_MS }];
-  const reply = combineReplies(await extendNames(manager, extendRows, retryOptionsFor(state.budgetMs())));
+  const leasesToExtend = [{ name, ...state.terms.claim, ttlMs: MIN_TTL_MS }];
+  const reply = combineExtendReplies(
+    await extendLocks(manager, leasesToExtend, retryOptionsWithin(state.budgetMs())),
+  );
   if (reply.error !== undefined) throw reply.error;
   if (reply.remainingMs === 0)
     throw invalid(

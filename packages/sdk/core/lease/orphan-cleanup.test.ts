@@ -2,14 +2,14 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { Leftover } from "../commands/lease-commands.ts";
 import { HoldfastError } from "../errors.ts";
 import type { RunOptions } from "../store/store.ts";
-import { type CountingClock, countingClock } from "../test-clock.ts";
+import { createTimerCountingClock, type TimerCountingClock } from "../test-clock.ts";
 import { createCleanUp } from "./orphan-cleanup.ts";
-import { neverSettles, rejectAfterBudget } from "./test-leases.ts";
+import { neverSettles, rejectAfterTimeout } from "./test-leases.ts";
 
-let clock: CountingClock;
+let clock: TimerCountingClock;
 beforeEach(() => {
   vi.useFakeTimers();
-  clock = countingClock();
+  clock = createTimerCountingClock();
 });
 afterEach(() => {
   expect(clock.pending, "timers left behind").toBe(0);
@@ -92,7 +92,7 @@ describe("the background cleanup queue", () => {
 
   it("finishes within 5 s of recovery after a long period of request timeouts", async () => {
     const { send, add, work } = queue();
-    send.mockImplementation(rejectAfterBudget);
+    send.mockImplementation(rejectAfterTimeout);
     void add(3_600_000);
     await vi.advanceTimersByTimeAsync(600_000);
     send.mockImplementation(async () => {});

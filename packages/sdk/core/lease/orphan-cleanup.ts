@@ -4,7 +4,7 @@ import type { Leftover } from "../commands/lease-commands.ts";
 import { captureAsyncContext } from "../request-scope.ts";
 import { mayBeTemporary } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
-import { createScheduler, type Scheduler } from "./background-task-scheduler.ts";
+import { type BackgroundTaskScheduler, createTaskScheduler } from "./background-task-scheduler.ts";
 import type { FailureCount, Task } from "./request-batcher.ts";
 import { splitIntoChunks } from "./request-chunks.ts";
 
@@ -16,12 +16,12 @@ export interface CleanUp {
    * Removes the orphans as soon as the store responds. Resolves once they're removed or expired.
    *
    * @param expiresInMs Time until the orphans expire automatically.
-   * @param sendAlone Removes the orphans in an unbatched request.
+   * @param sendUnbatched Removes the orphans in an unbatched request.
    */
   add(
     expiresInMs: number,
     orphans: readonly Leftover[],
-    sendAlone: (options: RunOptions) => Promise<unknown>,
+    sendUnbatched: (options: RunOptions) => Promise<unknown>,
   ): Promise<void>;
   /** Call this after any response from the store to resume pending tasks. */
   answered(): void;
@@ -35,7 +35,7 @@ export interface CleanUpContext {
   /** Removes multiple attempts' orphans in one request, if the store supports it. */
   readonly together?: ((orphans: readonly Leftover[], options: RunOptions) => Promise<unknown>) | undefined;
   /** Default: a dedicated scheduler. */
-  readonly scheduler?: Scheduler;
+  readonly scheduler?: BackgroundTaskScheduler;
 }
 
 interface CleanupTask extends Task {
@@ -55,14 +55,14 @@ export function createCleanUp({
   clock,
   background,
   together,
-  scheduler = createScheduler(clock, captureAsyncContext()),
+  scheduler = createTaskScheduler(clock, captureAsyncContext()),
 }: CleanUpContext): CleanUp {
   async function sendCleanupTasks(
     tasks: readonly CleanupTask[],
     failureCount: FailureCount,
   ): Promise<readonly unknown[]> {
-    const failures = typeof failureCount === "number" ? failureCount : failureCount.failures;
-    const timeoutMs = Math.min(MIN_TIMEOUT_MS * 2 ** failures, MAX_TIMEOUT_MS);
+    const consecutiveFailures = typeof failureCount === "number" ? failureCount : failureCount.failures;
+    const timeoutMs = Math.min(MIN_TIMEOUT_MS * 2 ** consecutiveFailures, MAX_TIMEOUT_MS);
     // The scheduler retries, so the store must not.
     const options: RunOptions = {
       background: true,
@@ -90,7 +90,7 @@ export function createCleanUp({
     },
     add(expiresInMs, orphans, sendAlone) {
       const deadline = { from: instant(clock), ms: expiresInMs };
-      const cleanupFinished = new Promise<void>((resolve) => {
+      const cleanupPromise = new Promise<void>((resolve) => {
         const task: CleanupTask = {
           names: orphans.map(({ name }) => name),
           inContext: captureAsyncContext(),
@@ -113,8 +113,8 @@ export function createCleanUp({
         pendingTasks.add(task);
         scheduler.add(task);
       });
-      background(cleanupFinished);
-      return cleanupFinished;
+      background(cleanupPromise);
+      return cleanupPromise;
     },
     answered: scheduler.answered,
   };

@@ -1,6 +1,6 @@
 import { elapsedMs, instant } from "../clock.ts";
 import { withLockNames } from "../errors.ts";
-import { mayBeTemporary, POST_CALLBACK_WAIT_MS, retryOptionsFor } from "../store/retry.ts";
+import { mayBeTemporary, POST_CALLBACK_WAIT_MS, retryOptionsWithin } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
 import type { ReleaseOutcome } from "../types.ts";
 import type { LeaseState } from "./lease-state.ts";
@@ -13,10 +13,10 @@ export type SendRelease = (options: RunOptions) => Promise<boolean>;
  * Minimum time budget for a release that includes a write. The request may continue after the lease expires, because
  * the caller still needs the response to learn what was written.
  */
-const MIN_WRITE_BUDGET_MS = 5000;
+const MIN_WRITE_TIMEOUT_MS = 5000;
 
 /** @throws the store's error. If the error may be transient, the release is retried in the background. */
-export async function release(manager: LeaseManager, lease: LeaseState): Promise<ReleaseOutcome> {
+export async function releaseLease(manager: LeaseManager, lease: LeaseState): Promise<ReleaseOutcome> {
   // When `close()` aborts the lease's signal, the `once` calls and jobs that use the signal add themselves to
   // `followers`. An earlier abort listener may call `release` before they do, so wait one microtask before checking
   // `followers`.
@@ -51,18 +51,18 @@ export async function release(manager: LeaseManager, lease: LeaseState): Promise
  * is retried until the lease expires. The request is sent even if the client considers the lease lost, because the
  * store decides whether it's still held. If the request fails, the local lease state is unchanged.
  */
-export async function releaseWith(
+export async function releaseWithRequest(
   manager: LeaseManager,
   lease: LeaseState,
-  send: SendRelease,
+  sendReleaseRequest: SendRelease,
 ): Promise<ReleaseOutcome> {
   lease.isReleasing = true;
   try {
     const outcome = await sendRelease(
       manager,
       lease,
-      send,
-      retryOptionsFor(Math.max(lease.budgetMs(), MIN_WRITE_BUDGET_MS)),
+      sendReleaseRequest,
+      retryOptionsWithin(Math.max(lease.budgetMs(), MIN_WRITE_TIMEOUT_MS)),
     );
     lease.finish();
     return emitReleased(manager, lease, outcome);
@@ -81,21 +81,21 @@ export async function releaseInBackground(manager: LeaseManager, lease: LeaseSta
 }
 
 function createReleaseSender({ commands }: LeaseManager, { terms }: LeaseState): SendRelease {
-  const releaseRows = terms.names.map((name, i) => ({ name, fence: terms.fences[i] ?? 0 }));
-  return (options) => commands.release(releaseRows, terms.claim, options);
+  const locksToRelease = terms.names.map((name, i) => ({ name, fence: terms.fences[i] ?? 0 }));
+  return (options) => commands.release(locksToRelease, terms.claim, options);
 }
 
 async function sendRelease(
   manager: LeaseManager,
   lease: LeaseState,
-  send: SendRelease,
+  sendReleaseRequest: SendRelease,
   options: RunOptions,
 ): Promise<ReleaseOutcome> {
   const { clock, emit } = manager;
   const startedAt = instant(clock);
   manager.openReleases++;
   try {
-    if (await send(options)) return "released";
+    if (await sendReleaseRequest(options)) return "released";
     return lease.leftMs() > 0 ? "lost" : "expired";
   } catch (error) {
     emit?.({ type: "unknown", name: lease.name, during: "release", durationMs: elapsedMs(clock, startedAt) });

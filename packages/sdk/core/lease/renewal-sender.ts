@@ -1,10 +1,10 @@
 import type { RunInBackground } from "../background-work.ts";
 import { HoldfastError } from "../errors.ts";
-import type { Scheduler } from "./background-task-scheduler.ts";
-import { applyExtension, type ExtendContext, sendExtensions, type TimedExtendReply } from "./extend.ts";
+import type { BackgroundTaskScheduler } from "./background-task-scheduler.ts";
+import { applyExtendReply, type ExtendContext, sendExtensions, type TimedExtendReply } from "./extend.ts";
 import type { LeaseState } from "./lease-state.ts";
 import { Renewal } from "./renewal-timer.ts";
-import { type FailureCount, MAX_BATCH_NAMES, type Task } from "./request-batcher.ts";
+import { type FailureCount, MAX_LOCKS_PER_BATCH, type Task } from "./request-batcher.ts";
 
 /** A lease can join a batch before its renewal is due, by up to this fraction of the lease's duration. */
 const EARLY_RENEWAL_FRACTION = 1 / 4;
@@ -20,8 +20,8 @@ const RESENT_REQUEST_TIMEOUT_MS = 2000;
  * Delay before resending an unanswered renewal. The delay shrinks to half a second as expiration nears. A lease
  * therefore survives an outage if at least a second plus one round trip is left on the lease when the outage ends.
  */
-function resendAfterMs(leftMs: number): number {
-  return Math.max(leftMs * RESEND_DELAY_FRACTION, MIN_RESEND_DELAY_MS);
+function resendAfterMs(remainingLeaseMs: number): number {
+  return Math.max(remainingLeaseMs * RESEND_DELAY_FRACTION, MIN_RESEND_DELAY_MS);
 }
 
 interface RenewalTask extends Task {
@@ -30,12 +30,15 @@ interface RenewalTask extends Task {
   readonly endKeepAlive: () => void;
 }
 
-export class Renewer {
+export class LeaseRenewer {
   readonly #context: ExtendContext & { readonly background: RunInBackground };
-  readonly #scheduler: Scheduler;
-  readonly #tasks = new Set<RenewalTask>();
+  readonly #scheduler: BackgroundTaskScheduler;
+  readonly #renewalTasks = new Set<RenewalTask>();
 
-  constructor(context: ExtendContext & { readonly background: RunInBackground }, scheduler: Scheduler) {
+  constructor(
+    context: ExtendContext & { readonly background: RunInBackground },
+    scheduler: BackgroundTaskScheduler,
+  ) {
     this.#context = context;
     this.#scheduler = scheduler;
   }
@@ -67,35 +70,35 @@ export class Renewer {
       expire: () => this.#stopRenewal(task),
       send: this.#sendRenewals,
     };
-    this.#tasks.add(task);
+    this.#renewalTasks.add(task);
     lease.onEnd(task.expire);
     this.#context.commands.onRenewal?.(lease);
   }
 
   /** Stops all renewals without ending the leases. */
   stopAll(): void {
-    for (const task of this.#tasks) this.#stopRenewal(task);
+    for (const task of this.#renewalTasks) this.#stopRenewal(task);
   }
 
   #stopRenewal(task: RenewalTask): void {
     task.renewal.stop();
-    this.#tasks.delete(task);
+    this.#renewalTasks.delete(task);
     this.#scheduler.delete(task);
     task.endKeepAlive();
   }
 
   #scheduleDueRenewals(dueTask: RenewalTask): void {
-    let nameCount = 0;
-    for (const task of [dueTask, ...this.#tasks]) {
+    let batchedLockCount = 0;
+    for (const task of [dueTask, ...this.#renewalTasks]) {
       const { renewal } = task;
-      const earlyRenewalMs =
-        nameCount < MAX_BATCH_NAMES ? renewal.leaseDurationMs * EARLY_RENEWAL_FRACTION : 0;
-      if (renewal.dueInMs() > earlyRenewalMs) continue;
-      nameCount += task.names.length;
+      const earlyRenewalWindowMs =
+        batchedLockCount < MAX_LOCKS_PER_BATCH ? renewal.leaseDurationMs * EARLY_RENEWAL_FRACTION : 0;
+      if (renewal.dueInMs() > earlyRenewalWindowMs) continue;
+      batchedLockCount += task.names.length;
       renewal.markRequested();
       // Move the task to the end of the set so the others go first next time.
-      this.#tasks.delete(task);
-      this.#tasks.add(task);
+      this.#renewalTasks.delete(task);
+      this.#renewalTasks.add(task);
       this.#scheduler.add(task);
     }
   }
@@ -109,10 +112,10 @@ export class Renewer {
       lease,
       ttlMs: lease.allowedTtlMs(lease.terms.ttlMs),
     }));
-    const maxBudgetMs = Math.max(...extensions.map(({ lease }) => lease.budgetMs()));
+    const maxRemainingLeaseMs = Math.max(...extensions.map(({ lease }) => lease.budgetMs()));
     const replies = await sendExtensions(this.#context, extensions, {
       background: true,
-      budgetMs: isResent ? Math.min(maxBudgetMs, RESENT_REQUEST_TIMEOUT_MS) : maxBudgetMs,
+      budgetMs: isResent ? Math.min(maxRemainingLeaseMs, RESENT_REQUEST_TIMEOUT_MS) : maxRemainingLeaseMs,
       // Leave retries to the scheduler, which knows what's most urgent.
       retryWhile: () => false,
     });
@@ -120,20 +123,20 @@ export class Renewer {
       const reply = replies[i] as TimedExtendReply;
       // If the store rejected the whole batch, a single lease may be the cause, so don't apply the error to every
       // lease. The retry determines each lease's outcome.
-      if (tasks.length > 1 && isRejection(reply.error)) continue;
+      if (tasks.length > 1 && isStoreRejection(reply.error)) continue;
       renewal.inContext(() => this.#applyReply(renewal, reply, extensions[i]?.ttlMs ?? 0));
     }
     return replies.map(({ error }) => error);
   };
 
   #applyReply(renewal: Renewal, reply: TimedExtendReply, ttlMs: number): void {
-    applyExtension(this.#context.emit, renewal.lease, reply);
+    applyExtendReply(this.#context.emit, renewal.lease, reply);
     // A lease that the store no longer has normally ends locally, but it stays open while a release is in flight.
     // Renewing such a lease again would be pointless.
     if (reply.remainingMs > 0) renewal.renewed(ttlMs);
   }
 }
 
-function isRejection(error: unknown): boolean {
+function isStoreRejection(error: unknown): boolean {
   return error instanceof HoldfastError && error.code !== "unavailable";
 }

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { HoldfastError } from "../errors.ts";
 import { serverError } from "../store/server-error.ts";
-import { leaseFixture, neverSettles, pendingTimers } from "./test-leases.ts";
+import { countPendingTimers, createLeaseFixture, neverSettles } from "./test-leases.ts";
 
 const TTL_MS = 9000;
 const DAY_MS = 86_400_000;
@@ -10,7 +10,7 @@ beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
 function renewing() {
-  const bench = leaseFixture();
+  const bench = createLeaseFixture();
   const hold = (ttlMs = TTL_MS) => bench.hold(ttlMs, { maxHoldMs: DAY_MS });
   const names = () => bench.extend.mock.calls.map(([leases]) => leases.map(({ name }) => name));
   return { ...bench, hold, names };
@@ -46,7 +46,7 @@ describe("automatic lease renewal", () => {
   });
 
   it("caps the lease at maxHoldMs even if extend() requests more", async () => {
-    const lease = leaseFixture().hold(TTL_MS, { maxHoldMs: 2 * TTL_MS });
+    const lease = createLeaseFixture().hold(TTL_MS, { maxHoldMs: 2 * TTL_MS });
     expect(await lease.extend(10 * TTL_MS)).toBeLessThan(2 * TTL_MS);
   });
 
@@ -64,7 +64,7 @@ describe("automatic lease renewal", () => {
     await vi.advanceTimersByTimeAsync(2 * TTL_MS);
     expect(extend.mock.calls.length).toBeLessThanOrEqual(8);
     expect(lease.signal.reason).toMatchObject({ reason: "expired" });
-    expect(pendingTimers()).toBe(0);
+    expect(countPendingTimers()).toBe(0);
   });
 });
 
@@ -104,7 +104,7 @@ describe("renewal of many leases", () => {
   });
 
   it("keeps requests small for leases with many long names", async () => {
-    const { extend, events, hold } = leaseFixture();
+    const { extend, events, hold } = createLeaseFixture();
     const sizes: number[] = [];
     extend.mockImplementation(async (leases, { onSend }) => {
       onSend?.();

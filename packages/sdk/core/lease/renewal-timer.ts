@@ -11,21 +11,21 @@ interface RenewalListener {
   onMaxHold(): void;
 }
 
-/** Decides when to renew a lease. `Renewer` sends the requests. */
+/** Decides when to renew a lease. `LeaseRenewer` sends the requests. */
 export class Renewal {
   readonly lease: LeaseState;
   /** The context of the call that acquired the lease. */
   readonly inContext: RunInAsyncContext = captureAsyncContext();
   readonly #clock: Clock;
-  readonly #maxHold: NonNullable<LeaseState["maxHold"]>;
+  readonly #maxHoldLimit: NonNullable<LeaseState["maxHold"]>;
   readonly #timer: LeaseTimer;
   #isRenewalRequested = false;
 
   constructor(clock: Clock, lease: LeaseState, maxHoldMs: number, listener: RenewalListener) {
     this.lease = lease;
     this.#clock = clock;
-    this.#maxHold = { deadline: { from: instant(clock), ms: maxHoldMs }, isReached: false };
-    lease.maxHold = this.#maxHold;
+    this.#maxHoldLimit = { deadline: { from: instant(clock), ms: maxHoldMs }, isReached: false };
+    lease.maxHold = this.#maxHoldLimit;
     this.#timer = new LeaseTimer(clock, {
       dueInMs: () => Math.min(this.#msUntilMaxHold(), this.dueInMs()),
       onTimer: () => {
@@ -43,7 +43,7 @@ export class Renewal {
   }
 
   dueInMs(): number {
-    if (this.#isRenewalRequested || this.#maxHold.isReached) return Number.POSITIVE_INFINITY;
+    if (this.#isRenewalRequested || this.#maxHoldLimit.isReached) return Number.POSITIVE_INFINITY;
     // Renew an adopted lease immediately, because it may be about to expire.
     if (!this.lease.isConfirmed) return 0;
     return this.lease.leftMs() - this.leaseDurationMs * RENEW_AT_REMAINING_FRACTION;
@@ -56,7 +56,7 @@ export class Renewal {
 
   renewed(ttlMs: number): void {
     this.#isRenewalRequested = false;
-    if (ttlMs < this.lease.terms.ttlMs) this.#maxHold.isReached = true;
+    if (ttlMs < this.lease.terms.ttlMs) this.#maxHoldLimit.isReached = true;
     this.#timer.set();
   }
 
@@ -65,6 +65,6 @@ export class Renewal {
   }
 
   #msUntilMaxHold(): number {
-    return msUntil(this.#clock, this.#maxHold.deadline);
+    return msUntil(this.#clock, this.#maxHoldLimit.deadline);
   }
 }

@@ -1,7 +1,7 @@
 import { backgroundTimer, type Clock } from "../clock.ts";
 import { hasCode } from "../errors.ts";
 import type { RunInAsyncContext } from "../request-scope.ts";
-import { backoffMs } from "../store/retry.ts";
+import { maxBackoffDelayMs } from "../store/retry.ts";
 
 /** A background request that renews a lease or cleans up after a failed call. */
 export interface Task {
@@ -51,7 +51,7 @@ interface BatchRequest {
   readonly sentAt: number;
 }
 
-export const MAX_BATCH_NAMES = 100;
+export const MAX_LOCKS_PER_BATCH = 100;
 /** After a failure, batches shrink to this fraction, in case the batch's size or one of its locks was the cause. */
 const BATCH_SHRINK_FACTOR = 1 / 10;
 /** Maximum concurrent requests while the store is responding. After a failure, the limit is one. */
@@ -67,7 +67,7 @@ const MAX_CONCURRENT_REQUESTS = 8;
  */
 export class RequestBatcher {
   readonly #clock: Clock;
-  readonly #inSharedContext: RunInAsyncContext;
+  readonly #runInSharedContext: RunInAsyncContext;
   readonly #onEmpty: () => void;
   readonly #entryByTask = new Map<Task, TaskEntry>();
   /** In-flight requests that aren't overdue. */
@@ -77,43 +77,43 @@ export class RequestBatcher {
   /** Concurrency limit for non-urgent tasks. Drops to one after a failure and grows by one per success. */
   #concurrencyLimit = MAX_CONCURRENT_REQUESTS;
   /** Batch size limit, adjusted to what the store accepts. */
-  #maxBatchNames = MAX_BATCH_NAMES;
+  #maxLocksPerBatch = MAX_LOCKS_PER_BATCH;
   /**
    * When the current backoff began. A timer alone isn't enough, because Workers drop timers when the request that set
    * them ends.
    */
   #backoffStartedAt = Number.NEGATIVE_INFINITY;
-  #timer: unknown;
-  #isRunScheduled = false;
+  #flushTimer: unknown;
+  #isFlushScheduled = false;
 
-  constructor(clock: Clock, inSharedContext: RunInAsyncContext, onEmpty: () => void) {
+  constructor(clock: Clock, runInSharedContext: RunInAsyncContext, onEmpty: () => void) {
     this.#clock = clock;
-    this.#inSharedContext = inSharedContext;
+    this.#runInSharedContext = runInSharedContext;
     this.#onEmpty = onEmpty;
   }
 
   add(task: Task): void {
     this.#entryByTask.set(task, { task, failures: 0, retryAt: 0, isSent: false });
-    this.#scheduleRun();
+    this.#scheduleFlush();
   }
 
   delete(task: Task): void {
-    if (this.#entryByTask.delete(task)) this.#scheduleRun();
+    if (this.#entryByTask.delete(task)) this.#scheduleFlush();
   }
 
   resume(): void {
     if (this.#consecutiveFailures === 0) return;
     this.#consecutiveFailures = 0;
-    this.#scheduleRun();
+    this.#scheduleFlush();
   }
 
   /** Defers `#sendDueBatches` so that tasks added together share a request. */
-  readonly #scheduleRun = (): void => {
-    if (this.#isRunScheduled) return;
-    this.#isRunScheduled = true;
-    this.#inSharedContext(() => {
-      this.#isRunScheduled = false;
-      this.#clock.clearTimeout(this.#timer);
+  readonly #scheduleFlush = (): void => {
+    if (this.#isFlushScheduled) return;
+    this.#isFlushScheduled = true;
+    this.#runInSharedContext(() => {
+      this.#isFlushScheduled = false;
+      this.#clock.clearTimeout(this.#flushTimer);
       this.#sendDueBatches();
     });
   };
@@ -133,31 +133,32 @@ export class RequestBatcher {
       if (now >= request.sentAt + resendAfterMs) this.#markOverdue(request);
 
     const backoffEndsAt = this.#backoffStartedAt + retryDelayMs(this.#consecutiveFailures, resendAfterMs);
-    while (now >= backoffEndsAt && this.#hasCapacity()) {
+    while (now >= backoffEndsAt && this.#canSendRequest()) {
       const entries = this.#nextBatch(now);
       if (entries.length === 0) break;
       void this.#sendBatch({ entries, sentAt: now });
     }
-    this.#timer = backgroundTimer(
+    this.#flushTimer = backgroundTimer(
       this.#clock,
-      this.#scheduleRun,
-      this.#nextRunAt(backoffEndsAt, resendAfterMs) - now,
+      this.#scheduleFlush,
+      this.#nextFlushAt(backoffEndsAt, resendAfterMs) - now,
     );
   }
 
-  #hasCapacity(): boolean {
+  #canSendRequest(): boolean {
     if (this.#consecutiveFailures > 0) return this.#inFlightRequests.size === 0;
     const hasUrgentTask = [...this.#entryByTask.keys()].some((task) => task.isUrgent);
     return this.#inFlightRequests.size < (hasUrgentTask ? MAX_CONCURRENT_REQUESTS : this.#concurrencyLimit);
   }
 
-  #nextRunAt(backoffEndsAt: number, resendAfterMs: number): number {
-    let nextRunAt = Number.POSITIVE_INFINITY;
-    for (const { sentAt } of this.#inFlightRequests) nextRunAt = Math.min(nextRunAt, sentAt + resendAfterMs);
-    if (!this.#hasCapacity()) return nextRunAt;
+  #nextFlushAt(backoffEndsAt: number, resendAfterMs: number): number {
+    let nextFlushAt = Number.POSITIVE_INFINITY;
+    for (const { sentAt } of this.#inFlightRequests)
+      nextFlushAt = Math.min(nextFlushAt, sentAt + resendAfterMs);
+    if (!this.#canSendRequest()) return nextFlushAt;
     for (const { isSent, retryAt } of this.#entryByTask.values())
-      if (!isSent) nextRunAt = Math.min(nextRunAt, Math.max(retryAt, backoffEndsAt));
-    return nextRunAt;
+      if (!isSent) nextFlushAt = Math.min(nextFlushAt, Math.max(retryAt, backoffEndsAt));
+    return nextFlushAt;
   }
 
   #nextBatch(now: number): TaskEntry[] {
@@ -167,17 +168,17 @@ export class RequestBatcher {
       // Previously failed tasks go last so they don't block the rest.
       .sort((a, b) => a.entry.failures - b.entry.failures || a.leftMs - b.leftMs)
       .map(({ entry }) => entry);
-    const maxNames = Math.min(
-      this.#maxBatchNames,
-      MAX_BATCH_NAMES * BATCH_SHRINK_FACTOR ** this.#consecutiveFailures,
+    const maxLockCount = Math.min(
+      this.#maxLocksPerBatch,
+      MAX_LOCKS_PER_BATCH * BATCH_SHRINK_FACTOR ** this.#consecutiveFailures,
     );
     const batch: TaskEntry[] = [];
-    let nameCount = 0;
-    for (const entry of readyEntries) {
-      if (entry.task.send !== readyEntries[0]?.task.send) continue;
-      nameCount += entry.task.names.length;
-      if (batch.length > 0 && nameCount > maxNames) break;
-      batch.push(entry);
+    let lockCount = 0;
+    for (const taskEntry of readyEntries) {
+      if (taskEntry.task.send !== readyEntries[0]?.task.send) continue;
+      lockCount += taskEntry.task.names.length;
+      if (batch.length > 0 && lockCount > maxLockCount) break;
+      batch.push(taskEntry);
     }
     return batch;
   }
@@ -185,45 +186,49 @@ export class RequestBatcher {
   async #sendBatch(request: BatchRequest): Promise<void> {
     const tasks = request.entries.map(({ task }) => task);
     const [firstTask] = tasks as [Task];
-    const failures = Math.max(this.#consecutiveFailures, ...request.entries.map((entry) => entry.failures));
-    const isResent = this.#overdueRequestCount > 0;
+    const maxFailureCount = Math.max(
+      this.#consecutiveFailures,
+      ...request.entries.map((taskEntry) => taskEntry.failures),
+    );
+    const hasOverdueRequest = this.#overdueRequestCount > 0;
     this.#inFlightRequests.add(request);
-    for (const entry of request.entries) entry.isSent = true;
+    for (const taskEntry of request.entries) taskEntry.isSent = true;
     const errors = await new Promise<readonly unknown[]>((resolve) => {
-      const send = () => resolve(firstTask.send(tasks as never[], failures, isResent));
+      const send = () => resolve(firstTask.send(tasks as never[], maxFailureCount, hasOverdueRequest));
       if (tasks.length === 1) firstTask.inContext(send);
       else send();
     });
 
     const wasOverdue = !this.#inFlightRequests.delete(request);
     if (wasOverdue) this.#overdueRequestCount--;
-    for (const [i, entry] of request.entries.entries()) {
+    for (const [i, taskEntry] of request.entries.entries()) {
       if (errors[i] !== undefined) {
-        if (!wasOverdue) this.#requeue(entry);
-      } else if (this.#entryByTask.get(entry.task) === entry) this.#entryByTask.delete(entry.task);
+        if (!wasOverdue) this.#requeue(taskEntry);
+      } else if (this.#entryByTask.get(taskEntry.task) === taskEntry)
+        this.#entryByTask.delete(taskEntry.task);
     }
     if (errors.includes(undefined)) this.#recordSuccess();
     else if (!wasOverdue) this.#recordFailure(request, errors);
-    this.#scheduleRun();
+    this.#scheduleFlush();
   }
 
   #markOverdue(request: BatchRequest): void {
     this.#inFlightRequests.delete(request);
     this.#overdueRequestCount++;
     this.#consecutiveFailures++;
-    for (const entry of request.entries) this.#requeue(entry);
+    for (const taskEntry of request.entries) this.#requeue(taskEntry);
   }
 
-  #requeue(entry: TaskEntry): void {
+  #requeue(taskEntry: TaskEntry): void {
     this.#concurrencyLimit = 1;
-    entry.isSent = false;
-    entry.failures++;
+    taskEntry.isSent = false;
+    taskEntry.failures++;
   }
 
   #recordSuccess(): void {
     this.#consecutiveFailures = 0;
     this.#concurrencyLimit = Math.min(this.#concurrencyLimit + 1, MAX_CONCURRENT_REQUESTS);
-    this.#maxBatchNames = Math.min(this.#maxBatchNames * 2, MAX_BATCH_NAMES);
+    this.#maxLocksPerBatch = Math.min(this.#maxLocksPerBatch * 2, MAX_LOCKS_PER_BATCH);
   }
 
   #recordFailure({ entries, sentAt }: BatchRequest, errors: readonly unknown[]): void {
@@ -236,8 +241,8 @@ export class RequestBatcher {
     // This isn't an outage, so other requests may succeed. The store may have rejected one task or the batch's size, so
     // send smaller batches to isolate the cause.
     this.#consecutiveFailures = 1;
-    const nameCount = entries.reduce((sum, { task }) => sum + task.names.length, 0);
-    this.#maxBatchNames = Math.min(this.#maxBatchNames, Math.ceil(nameCount * BATCH_SHRINK_FACTOR));
+    const lockCount = entries.reduce((sum, { task }) => sum + task.names.length, 0);
+    this.#maxLocksPerBatch = Math.min(this.#maxLocksPerBatch, Math.ceil(lockCount * BATCH_SHRINK_FACTOR));
     const [onlyEntry] = entries;
     if (onlyEntry && entries.length === 1)
       onlyEntry.retryAt = sentAt + retryDelayMs(onlyEntry.failures, onlyEntry.task.resendAfterMs());
@@ -251,6 +256,6 @@ function isOutage(error: unknown): boolean {
 }
 
 /** The delay is capped at `resendAfterMs`, because a task can't wait longer between requests. */
-function retryDelayMs(failures: number, resendAfterMs: number): number {
-  return failures === 0 ? 0 : Math.min(backoffMs(failures + 1), resendAfterMs);
+function retryDelayMs(failureCount: number, resendAfterMs: number): number {
+  return failureCount === 0 ? 0 : Math.min(maxBackoffDelayMs(failureCount + 1), resendAfterMs);
 }

@@ -7,14 +7,14 @@ import { typicalGrantDelayMs } from "./lease-info.ts";
 // the other leases use up part of their TTL before their callbacks start.
 
 /** A period when a callback blocked the thread before its first `await`. */
-interface BlockedPeriod {
+interface ThreadBlockedPeriod {
   readonly began: Instant;
   readonly ms: number;
 }
 
 /** Recent blocks, shared by all clients with the same clock. */
-const blockedPeriodsByClock = new WeakMap<Clock, BlockedPeriod[]>();
-const MIN_BLOCKED_MS = 5;
+const blockedPeriodsByClock = new WeakMap<Clock, ThreadBlockedPeriod[]>();
+const MIN_RECORDED_BLOCK_MS = 5;
 const MAX_BLOCKED_PERIODS = 1000;
 
 /**
@@ -28,7 +28,7 @@ export function startCallback<T>(lease: Lease, fn: () => T | Promise<T>): T | Pr
   // Skip the checks for a nested lease, which ends with the outer one.
   if (!isHeldLease(lease)) return fn();
   lease.leaseState.checkHeld();
-  if (wasStalled(lease)) return lease.extend().then(() => startCallback(lease, fn));
+  if (wasLeaseStalled(lease)) return lease.extend().then(() => startCallback(lease, fn));
   lease.leaseState.openWork++;
   const { clock } = lease.keeper;
   const began = instant(clock);
@@ -53,14 +53,14 @@ export async function startResultStoringCallback<T>(lease: Lease, fn: () => Prom
  * Whether the lease has used up more of its TTL than usual because other callbacks blocked the thread. Time spent on a
  * slow network doesn't count, because an extension would be just as slow.
  */
-function wasStalled({ keeper: { clock }, leaseState: state }: HeldLease): boolean {
+function wasLeaseStalled({ keeper: { clock }, leaseState: state }: HeldLease): boolean {
   const ttlMs = state.allowedTtlMs(state.terms.ttlMs);
   const excessTtlUsedMs = ttlMs - state.leftMs() - Math.min(typicalGrantDelayMs(ttlMs), ttlMs / 2);
   return excessTtlUsedMs > 0 && excessTtlUsedMs <= blockedMsSince(clock, state.deadline.from);
 }
 
-function recordBlockedPeriod(clock: Clock, period: BlockedPeriod): void {
-  if (period.ms < MIN_BLOCKED_MS) return;
+function recordBlockedPeriod(clock: Clock, period: ThreadBlockedPeriod): void {
+  if (period.ms < MIN_RECORDED_BLOCK_MS) return;
   blockedPeriodsByClock.set(
     clock,
     [...(blockedPeriodsByClock.get(clock) ?? []), period].slice(-MAX_BLOCKED_PERIODS),

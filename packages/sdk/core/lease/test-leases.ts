@@ -4,7 +4,7 @@ import type { LeaseCommands } from "../commands/lease-commands.ts";
 import { HoldfastError } from "../errors.ts";
 import type { LockEvent } from "../events.ts";
 import type { RunOptions } from "../store/store.ts";
-import { countingClock } from "../test-clock.ts";
+import { createTimerCountingClock } from "../test-clock.ts";
 import { type HeldLease, startLease } from "./held-lease.ts";
 import type { LeaseInfo } from "./lease-info.ts";
 import { LeaseManager } from "./manager.ts";
@@ -21,19 +21,19 @@ export interface LeaseFixture {
 
 export const neverSettles = (): Promise<never> => new Promise(() => {});
 
-export async function rejectAfterBudget(_: unknown, ...otherArgs: unknown[]): Promise<never> {
+export async function rejectAfterTimeout(_: unknown, ...otherArgs: unknown[]): Promise<never> {
   const { budgetMs = 0 } = otherArgs.at(-1) as RunOptions;
   await new Promise((resolve) => setTimeout(resolve, budgetMs));
   throw new HoldfastError("unavailable", "no answer");
 }
 
-let clock = countingClock();
+let clock = createTimerCountingClock();
 
 /** Counts the latest fixture's pending timers. A global count could include an earlier test file's timers. */
-export const pendingTimers = (): number => clock.pending;
+export const countPendingTimers = (): number => clock.pending;
 
-export function leaseFixture(): LeaseFixture {
-  clock = countingClock();
+export function createLeaseFixture(): LeaseFixture {
+  clock = createTimerCountingClock();
   const events: LockEvent[] = [];
   const backgroundWork: Promise<unknown>[] = [];
   const extend = vi.fn<LeaseCommands["extend"]>(async (leases, { onSend }) => {

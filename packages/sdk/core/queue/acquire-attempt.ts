@@ -7,7 +7,7 @@ import { notify } from "../events.ts";
 import type { ParsedOptions } from "../lease/acquire-options.ts";
 import type { RunOptions } from "../store/store.ts";
 import type { AcquireCall } from "./acquire-call.ts";
-import { ensureFullTtl, type Grant } from "./ensure-full-ttl.ts";
+import { ensureFullTtl, type LeaseGrant } from "./ensure-full-ttl.ts";
 import { createServerClock, type ServerClock } from "./server-clock.ts";
 import type { WaitContext } from "./wait-context.ts";
 
@@ -46,14 +46,14 @@ export class Attempt {
   /** When the queue entry expires. Unset if there's no entry or it never expires. */
   #queueEntryExpiry: Deadline | undefined;
 
-  constructor(context: WaitContext, target: Target, call: AcquireCall, claim: Claim) {
-    const { ttlMs, lockDelayMs, claimMs, metadataJson: metadata } = call.options;
-    const leftMs = call.leftMs();
-    const placeMs = Number.isFinite(leftMs) ? Math.max(Math.ceil(leftMs), 0) : 0;
+  constructor(context: WaitContext, lockTarget: Target, acquireCall: AcquireCall, claim: Claim) {
+    const { ttlMs, lockDelayMs, claimMs, metadataJson: metadata } = acquireCall.options;
+    const remainingWaitMs = acquireCall.leftMs();
+    const placeMs = Number.isFinite(remainingWaitMs) ? Math.max(Math.ceil(remainingWaitMs), 0) : 0;
     const { channel, clock } = context;
     this.#context = context;
-    this.target = target;
-    this.call = call;
+    this.target = lockTarget;
+    this.call = acquireCall;
     this.serverClock = createServerClock(clock);
     this.claim = claim;
     this.terms = { ttlMs, metadata, lockDelayMs, claimMs, placeMs, channel, nonce: randomToken(clock) };
@@ -68,7 +68,7 @@ export class Attempt {
    * fit within it.
    * @throws LockTimeoutError if the queue is full.
    */
-  async sendAcquire(shouldQueue = false, reservationMs?: number): Promise<Grant | undefined> {
+  async sendAcquire(shouldQueue = false, reservationMs?: number): Promise<LeaseGrant | undefined> {
     const { clock, commands, manager } = this.#context;
     const { call, claim, target } = this;
     const { attemptId, maxWaiters, sendAcquire, signal, ttlMs } = call.options;
@@ -85,15 +85,15 @@ export class Attempt {
         call.outageDetector.onSend();
       },
     };
-    const send = sendAcquire ?? commands.acquire.bind(commands);
+    const sendAcquireRequest = sendAcquire ?? commands.acquire.bind(commands);
     call.options.retryWindow?.onStart?.();
     let reply: AcquireReply;
     try {
-      reply = await send(
+      reply = await sendAcquireRequest(
         target,
         claim,
         this.terms,
-        acquireModeOf(call.options, shouldQueue),
+        chooseAcquireMode(call.options, shouldQueue),
         maxWaiters,
         runOptions,
       );
@@ -108,7 +108,7 @@ export class Attempt {
     // what this response says.
     if (sendTimes.length > 1 || leavesStateBehind(reply)) this.#mayHaveOrphans = true;
     if (sendTimes.length > 1) this.#hasInFlightRequest = true;
-    this.#recordExpiry(reply);
+    this.#recordQueueEntryExpiry(reply);
     if (reply.status === "ended") throw attemptEndedError(target.name, attemptId);
 
     const sentAt = sendTimes.at(-1) ?? call.started;
@@ -116,7 +116,7 @@ export class Attempt {
     this.serverClock.record(sentAt, reply.serverNow);
     manager.cleanUp.answered();
     if (reply.status !== "granted") {
-      this.#recordBusy(reply);
+      this.#recordBusyReply(reply);
       if (reply.status === "full") throw call.timeoutError(target.name);
       return undefined;
     }
@@ -131,12 +131,12 @@ export class Attempt {
     const { commands, manager } = this.#context;
     const { call, claim, target, terms } = this;
     if (call.options.mayCancel && !(await call.options.mayCancel)) return;
-    const orphan = { name: target.name, claim, asked: { target, terms } };
+    const orphanedAttempt = { name: target.name, claim, asked: { target, terms } };
     const expiresInMs = Math.max(
       terms.ttlMs,
       Number.isFinite(call.options.waitMs) ? terms.placeMs : CANCEL_RETRY_WINDOW_MS,
     );
-    await manager.cleanUp.add(expiresInMs, [orphan], (runOptions) =>
+    await manager.cleanUp.add(expiresInMs, [orphanedAttempt], (runOptions) =>
       commands.takeBack([target], claim, terms, runOptions),
     );
     notify(call.options.onPlace, "left");
@@ -153,7 +153,7 @@ export class Attempt {
     return msUntil(this.#context.clock, this.#queueEntryExpiry);
   }
 
-  #recordExpiry({ status }: AcquireReply): void {
+  #recordQueueEntryExpiry({ status }: AcquireReply): void {
     const { placeMs } = this.terms;
     // The queue entry became a reservation that has since ended, so there's nothing left to clean up.
     if (status === "ended" && this.#isQueued && !this.#hasInFlightRequest) this.#mayHaveOrphans = false;
@@ -161,7 +161,7 @@ export class Attempt {
     else this.#queueEntryExpiry ??= { from: instant(this.#context.clock), ms: placeMs + ROUNDING_MARGIN_MS };
   }
 
-  #recordBusy(reply: Extract<AcquireReply, { place: number }>): void {
+  #recordBusyReply(reply: Extract<AcquireReply, { place: number }>): void {
     const { call } = this;
     const { name } = this.target;
     const { heldForMs, freeInMs, retryInMs } = reply;
@@ -179,20 +179,20 @@ export class Attempt {
     const { signal } = this.call.options;
     // An abort reason can be any error, even a HoldfastError.
     const isAborted = signal?.aborted && error === signal.reason;
-    const code = !isAborted && error instanceof HoldfastError ? error.code : "aborted";
+    const errorCode = !isAborted && error instanceof HoldfastError ? error.code : "aborted";
     const wasExecuted = error instanceof UnacknowledgedError;
-    const hasNoReply = code === "unavailable" || code === "aborted";
+    const hasNoReply = errorCode === "unavailable" || errorCode === "aborted";
     // A request that was sent once and definitely rejected left nothing behind. After a retry, an earlier request may
     // have executed.
     if (wasExecuted || sendTimes.length > 1 || (sendTimes.length === 1 && hasNoReply))
       this.#mayHaveOrphans = true;
-    if (code !== "unavailable" || wasExecuted) return;
+    if (errorCode !== "unavailable" || wasExecuted) return;
     const durationMs = elapsedMs(clock, sendTimes[0] ?? this.call.started);
     emit?.({ type: "unknown", name: this.target.name, during: "acquire", durationMs });
   }
 }
 
-function acquireModeOf({ fair, steal }: ParsedOptions, shouldQueue: boolean): AcquireMode {
+function chooseAcquireMode({ fair, steal }: ParsedOptions, shouldQueue: boolean): AcquireMode {
   if (steal) return "barge-steal";
   if (shouldQueue) return fair ? "wait" : "barge";
   return fair ? "try" : "barge-try";

@@ -24,7 +24,7 @@ export class AcquireCall {
   readonly #context: WaitContext;
   #lastBusyReply: BusyReply | undefined;
   /** When `#lastBusyReply` was received, in milliseconds since the call started. */
-  #busyReplyAtMs = 0;
+  #elapsedMsAtBusyReply = 0;
 
   constructor(context: WaitContext, options: ParsedOptions) {
     this.#context = context;
@@ -35,7 +35,7 @@ export class AcquireCall {
 
   get busy(): BusyReply | undefined {
     if (!this.#lastBusyReply) return undefined;
-    const replyAgeMs = this.waitedMs() - this.#busyReplyAtMs;
+    const replyAgeMs = this.waitedMs() - this.#elapsedMsAtBusyReply;
     const { heldForMs, freeInMs } = this.#lastBusyReply;
     return {
       ...this.#lastBusyReply,
@@ -46,7 +46,7 @@ export class AcquireCall {
 
   recordBusy(busyReply: BusyReply): void {
     this.#lastBusyReply = busyReply;
-    this.#busyReplyAtMs = this.waitedMs();
+    this.#elapsedMsAtBusyReply = this.waitedMs();
   }
 
   /**
@@ -72,9 +72,9 @@ export class AcquireCall {
    */
   waitTimeouts(): RunOptions {
     const { ttlMs } = this.options;
-    const leftMs = Math.min(this.leftMs(), ttlMs);
-    if (this.#lastBusyReply) return { budgetMs: leftMs, patienceMs: Number.POSITIVE_INFINITY };
-    return { budgetMs: ttlMs, patienceMs: Math.max(leftMs, 0) };
+    const requestTimeLimitMs = Math.min(this.leftMs(), ttlMs);
+    if (this.#lastBusyReply) return { budgetMs: requestTimeLimitMs, patienceMs: Number.POSITIVE_INFINITY };
+    return { budgetMs: ttlMs, patienceMs: Math.max(requestTimeLimitMs, 0) };
   }
 
   /** Requests left for polling. One is reserved for confirming, leaving the queue, or a final attempt. */

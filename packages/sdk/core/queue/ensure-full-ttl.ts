@@ -1,12 +1,12 @@
 import { type Deadline, elapsedMs, type Instant, leaseValidityMs, msUntil } from "../clock.ts";
 import type { Claim } from "../commands/attempt-types.ts";
 import { expiredEarlyMessage, HoldfastError, MissedLeaseError } from "../errors.ts";
-import { combineReplies, type ExtendContext, extendNames } from "../lease/extend.ts";
-import { FULL_TTL_FRACTION, typicalGrantDelayMs } from "../lease/lease-info.ts";
+import { combineExtendReplies, type ExtendContext, extendLocks } from "../lease/extend.ts";
+import { NEAR_FULL_TTL_FRACTION, typicalGrantDelayMs } from "../lease/lease-info.ts";
 import type { RunOptions } from "../store/store.ts";
 
 /** A lease granted for its full TTL, minus network latency. */
-export interface Grant {
+export interface LeaseGrant {
   readonly fence: number;
   readonly owner: string;
   readonly deadline: Deadline;
@@ -40,10 +40,10 @@ export async function ensureFullTtl(
   const { names, claim, ttlMs } = reply;
   const [name = ""] = names;
   let { sentAt, remainingMs } = reply;
-  const wasDelayed = elapsedMs(clock, sentAt) > typicalGrantDelayMs(ttlMs);
-  if (wasDelayed || remainingMs < ttlMs * FULL_TTL_FRACTION) {
-    const extendRows = names.map((name) => ({ name, ...claim, ttlMs }));
-    const extendReply = combineReplies(await extendNames(context, extendRows, runOptions));
+  const wasReplyDelayed = elapsedMs(clock, sentAt) > typicalGrantDelayMs(ttlMs);
+  if (wasReplyDelayed || remainingMs < ttlMs * NEAR_FULL_TTL_FRACTION) {
+    const leasesToExtend = names.map((name) => ({ name, ...claim, ttlMs }));
+    const extendReply = combineExtendReplies(await extendLocks(context, leasesToExtend, runOptions));
     if (extendReply.error !== undefined) throw extendReply.error;
     if (extendReply.remainingMs === 0) throw new MissedLeaseError(name);
     ({ sentAt, remainingMs } = extendReply);

@@ -26,8 +26,8 @@ export class OutageDetector {
   cause: unknown;
   readonly #context: OutageContext;
   /** How long a response should take at most: two round trips. */
-  #expectedReplyMs = 0;
-  #repliedAt = 0;
+  #expectedReplyDelayMs = 0;
+  #lastReplyAt = 0;
   /** When each try since the last reply was sent. */
   #pendingSendTimes: number[] = [];
 
@@ -43,8 +43,9 @@ export class OutageDetector {
   }
 
   onReply(): void {
-    this.#repliedAt = this.#context.clock.now();
-    this.#expectedReplyMs = 2 * (this.#repliedAt - (this.#pendingSendTimes.at(-1) ?? this.#repliedAt));
+    this.#lastReplyAt = this.#context.clock.now();
+    this.#expectedReplyDelayMs =
+      2 * (this.#lastReplyAt - (this.#pendingSendTimes.at(-1) ?? this.#lastReplyAt));
     this.#pendingSendTimes = [];
     this.cause = this.#context.health.downAt = undefined;
   }
@@ -54,7 +55,7 @@ export class OutageDetector {
     const { clock, health } = this.#context;
     const now = clock.now();
     // A recent reply outweighs other calls' failures, which may come from another shard.
-    const hasNoRecentReply = now - this.#repliedAt > SLOW_REPLY_GRACE_MS + this.#expectedReplyMs;
+    const hasNoRecentReply = now - this.#lastReplyAt > SLOW_REPLY_GRACE_MS + this.#expectedReplyDelayMs;
     const isDownForOthers = health.downAt !== undefined && now - health.downAt < SHARED_OUTAGE_TTL_MS;
     if (!this.#detectAndShareOutage(now) && !(hasNoRecentReply && isDownForOthers)) return undefined;
     const message = "the lock store was unavailable when the wait ended; retry later.";
@@ -65,8 +66,8 @@ export class OutageDetector {
     const [firstSentAt = now, secondSentAt = now] = this.#pendingSendTimes;
     const lastSentAt = this.#pendingSendTimes.at(-1) ?? now;
     const isStoreDown =
-      lastSentAt - firstSentAt > SLOW_REPLY_GRACE_MS + this.#expectedReplyMs &&
-      now - secondSentAt > this.#expectedReplyMs;
+      lastSentAt - firstSentAt > SLOW_REPLY_GRACE_MS + this.#expectedReplyDelayMs &&
+      now - secondSentAt > this.#expectedReplyDelayMs;
     if (isStoreDown) this.#context.health.downAt = now;
     return isStoreDown;
   }

@@ -14,10 +14,10 @@ const BASE_POLL_DELAY_MS = 25;
  * Returns the time until the final poll. If it's too late for that poll, returns the time until the deadline. The final
  * poll is needed because an expiring lease sends no notification, so a wait could otherwise time out on a free lock.
  */
-export function msUntilLastPoll(leftMs: number, roundTripMs: number): number {
-  const lastPollInMs = leftMs - Math.max(2 * roundTripMs, LAST_POLL_MARGIN_MS);
+export function msUntilLastPoll(remainingWaitMs: number, roundTripMs: number): number {
+  const lastPollInMs = remainingWaitMs - Math.max(2 * roundTripMs, LAST_POLL_MARGIN_MS);
   const hasTimeForPoll = lastPollInMs > roundTripMs;
-  return hasTimeForPoll ? lastPollInMs : leftMs;
+  return hasTimeForPoll ? lastPollInMs : remainingWaitMs;
 }
 
 /**
@@ -29,28 +29,34 @@ export function msUntilLastPoll(leftMs: number, roundTripMs: number): number {
  */
 export class PollPlanner {
   readonly #attempt: Attempt;
-  readonly #pollingSchedule: PollSchedule;
-  readonly #notifiedSchedule: PollSchedule;
+  readonly #scheduleWithoutNotifications: PollSchedule;
+  readonly #scheduleWithNotifications: PollSchedule;
 
   constructor(clock: Clock, attempt: Attempt) {
     this.#attempt = attempt;
-    this.#pollingSchedule = scheduleWithoutNotifications(clock, attempt.call.pollWindowMs, true);
-    this.#notifiedSchedule = scheduleWithNotifications(clock, attempt.call.options);
+    this.#scheduleWithoutNotifications = scheduleWithoutNotifications(clock, attempt.call.pollWindowMs, true);
+    this.#scheduleWithNotifications = scheduleWithNotifications(clock, attempt.call.options);
   }
 
   nextDelayMs(
-    state: QueueState & { readonly retryInMs?: number | undefined },
+    queueState: QueueState & { readonly retryInMs?: number | undefined },
     hasNotifications: boolean,
   ): number {
     const delayMs =
-      state.retryInMs ?? (hasNotifications ? this.#notifiedSchedule : this.#pollingSchedule).next(state);
-    return this.#spreadPolls(delayMs, state, hasNotifications);
+      queueState.retryInMs ??
+      (hasNotifications ? this.#scheduleWithNotifications : this.#scheduleWithoutNotifications).next(
+        queueState,
+      );
+    return this.#spreadPolls(delayMs, queueState, hasNotifications);
   }
 
   clampToDeadline(delayMs: number): number {
     const { call, roundTripMs } = this.#attempt;
-    const leftMs = call.leftMs();
-    return Math.min(delayMs, call.pollsLeft() > 0 ? msUntilLastPoll(leftMs, roundTripMs) : leftMs);
+    const remainingWaitMs = call.leftMs();
+    return Math.min(
+      delayMs,
+      call.pollsLeft() > 0 ? msUntilLastPoll(remainingWaitMs, roundTripMs) : remainingWaitMs,
+    );
   }
 
   /**
@@ -59,18 +65,18 @@ export class PollPlanner {
    */
   #spreadPolls(delayMs: number, { position, freeInMs }: QueueState, hasNotifications: boolean): number {
     const { call } = this.#attempt;
-    const [leftMs, pollsLeft] = [call.leftMs(), call.pollsLeft()];
+    const [remainingWaitMs, pollsLeft] = [call.leftMs(), call.pollsLeft()];
     if (!Number.isFinite(pollsLeft)) return delayMs;
-    const hasDeadline = Number.isFinite(leftMs);
-    const reservedPolls = hasDeadline && !hasNotifications ? 1 : 0;
-    if (pollsLeft <= reservedPolls) return hasDeadline ? Number.POSITIVE_INFINITY : delayMs;
-    const spreadDelayMs = hasDeadline ? Math.max(delayMs, leftMs / pollsLeft) : delayMs;
+    const hasDeadline = Number.isFinite(remainingWaitMs);
+    const reservedPollCount = hasDeadline && !hasNotifications ? 1 : 0;
+    if (pollsLeft <= reservedPollCount) return hasDeadline ? Number.POSITIVE_INFINITY : delayMs;
+    const spreadDelayMs = hasDeadline ? Math.max(delayMs, remainingWaitMs / pollsLeft) : delayMs;
     // The first waiter polls when the lease expires, but the minimum delay doubles with each request. Otherwise a
     // series of short leases would use up `maxRequests`.
     const expiryPollDelayMs = Math.max(freeInMs, BASE_POLL_DELAY_MS * 2 ** call.requests);
     if (position !== 1 || expiryPollDelayMs >= spreadDelayMs) return spreadDelayMs;
     // Allow for a slow server clock. Polling early would cost a second poll.
-    const driftMs = expiryPollDelayMs - leaseValidityMs(expiryPollDelayMs);
-    return expiryPollDelayMs + driftMs + 1;
+    const clockDriftMs = expiryPollDelayMs - leaseValidityMs(expiryPollDelayMs);
+    return expiryPollDelayMs + clockDriftMs + 1;
   }
 }

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Clock, systemClock } from "../clock.ts";
 import {
-  catchUpDelayMs,
+  catchUpPollDelayMs,
   scheduleWithNotifications,
   scheduleWithoutNotifications,
   stateAfterFailedPoll,
@@ -90,11 +90,11 @@ test("after subscribing, a waiter polls within claimMs, and sooner if it's close
   const deaf = fc.double({ min: 0, max: 1e6, noNaN: true });
   fc.assert(
     fc.property(claims, whole, deaf, (claimMs, position, deafMs) => {
-      const pauseMs = catchUpDelayMs(claimMs, position, deafMs);
+      const pauseMs = catchUpPollDelayMs(claimMs, position, deafMs);
       expect(pauseMs).toBeGreaterThanOrEqual(0);
       expect(pauseMs).toBeLessThan(claimMs);
-      expect(catchUpDelayMs(claimMs, 1, deafMs)).toBe(0);
-      expect(catchUpDelayMs(claimMs, position + 1, deafMs)).toBeGreaterThanOrEqual(pauseMs);
+      expect(catchUpPollDelayMs(claimMs, 1, deafMs)).toBe(0);
+      expect(catchUpPollDelayMs(claimMs, position + 1, deafMs)).toBeGreaterThanOrEqual(pauseMs);
       // The waiter may have reached the front before its stream opened.
       if (position <= deafMs / 10) expect(pauseMs).toBeLessThanOrEqual(Math.max(claimMs / 2 - deafMs, 0));
     }),

@@ -6,9 +6,9 @@ import { type Clock, randomFraction } from "../clock.ts";
  * It's capped at 100 s because the server may delete a queue that's idle for two minutes.
  */
 const HEARTBEAT_PER_POSITION_MS = 5000;
-const MAX_FRONT_HEARTBEAT_MS = 30_000;
-const FRONT_POSITION_COUNT = MAX_FRONT_HEARTBEAT_MS / HEARTBEAT_PER_POSITION_MS;
-const BACK_HEARTBEAT_STEP_MS = 1000;
+const MAX_QUEUE_FRONT_HEARTBEAT_MS = 30_000;
+const QUEUE_FRONT_LENGTH = MAX_QUEUE_FRONT_HEARTBEAT_MS / HEARTBEAT_PER_POSITION_MS;
+const QUEUE_BACK_HEARTBEAT_STEP_MS = 1000;
 const MAX_HEARTBEAT_MS = 100_000;
 /** When a lease ends, successive waiters stagger their polls by this fraction of the claim window. */
 const POLL_STAGGER_FRACTION = 1 / 20;
@@ -40,7 +40,7 @@ export interface QueueState {
 
 export interface PollSchedule {
   /** Milliseconds until the next poll, given the latest result. */
-  next(state: QueueState): number;
+  next(queueState: QueueState): number;
 }
 
 /**
@@ -61,7 +61,7 @@ export function scheduleWithNotifications(
         Math.min(staggerMs, (ttlMs + claimMs / 2) / MAX_JITTER_FACTOR) * jitterFactor(clock);
       return Math.min(
         freeInMs + 1 + jitteredStaggerMs,
-        heartbeatMs(position) * (0.75 + randomFraction(clock) / 4),
+        heartbeatIntervalMs(position) * (0.75 + randomFraction(clock) / 4),
       );
     },
   };
@@ -73,10 +73,10 @@ function jitterFactor(clock: Clock): number {
   return 1 + randomFraction(clock) * (MAX_JITTER_FACTOR - 1);
 }
 
-function heartbeatMs(position: number): number {
-  if (position <= FRONT_POSITION_COUNT) return HEARTBEAT_PER_POSITION_MS * Math.max(position, 1);
+function heartbeatIntervalMs(position: number): number {
+  if (position <= QUEUE_FRONT_LENGTH) return HEARTBEAT_PER_POSITION_MS * Math.max(position, 1);
   return Math.min(
-    MAX_FRONT_HEARTBEAT_MS + BACK_HEARTBEAT_STEP_MS * (position - FRONT_POSITION_COUNT),
+    MAX_QUEUE_FRONT_HEARTBEAT_MS + QUEUE_BACK_HEARTBEAT_STEP_MS * (position - QUEUE_FRONT_LENGTH),
     MAX_HEARTBEAT_MS,
   );
 }
@@ -88,9 +88,9 @@ const MIN_FAILED_POLL_DELAY_MS = 200;
  * The state to assume after a failed poll. Capping the position shortens the delay, so the next poll arrives before the
  * server deletes the idle queue.
  */
-export function stateAfterFailedPoll(state: QueueState): QueueState {
-  const freeInMs = Math.max(state.freeInMs, MIN_FAILED_POLL_DELAY_MS);
-  return { ...state, position: Math.min(state.position, FRONT_POSITION_COUNT), freeInMs };
+export function stateAfterFailedPoll(queueState: QueueState): QueueState {
+  const freeInMs = Math.max(queueState.freeInMs, MIN_FAILED_POLL_DELAY_MS);
+  return { ...queueState, position: Math.min(queueState.position, QUEUE_FRONT_LENGTH), freeInMs };
 }
 
 /** Estimates of the time to advance one queue position: a typical upper bound, then a lower bound. */
@@ -107,9 +107,9 @@ const MIN_MS_PER_POSITION = 10;
  *
  * If one release can admit multiple waiters, pass position 1 for every waiter.
  */
-export function catchUpDelayMs(claimMs: number, position: number, subscribeLagMs: number): number {
+export function catchUpPollDelayMs(claimWindowMs: number, position: number, subscribeLagMs: number): number {
   const mayBeGranted = (position - 1) * MIN_MS_PER_POSITION <= subscribeLagMs;
-  const maxDelayMs = mayBeGranted ? claimMs / 2 : claimMs * 0.75;
+  const maxDelayMs = mayBeGranted ? claimWindowMs / 2 : claimWindowMs * 0.75;
   return Math.max(Math.min((position - 1) * TYPICAL_MS_PER_POSITION, maxDelayMs) - subscribeLagMs, 0);
 }
 
@@ -120,7 +120,7 @@ export function catchUpDelayMs(claimMs: number, position: number, subscribeLagMs
  */
 export function scheduleWithoutNotifications(
   clock: Clock,
-  claimMs: number,
+  claimWindowMs: number,
   boostsFirstWaiter: boolean,
 ): PollSchedule {
   let lastPosition = Number.POSITIVE_INFINITY;
@@ -137,7 +137,8 @@ export function scheduleWithoutNotifications(
       lastPosition = position;
       if (isSkippingDeadWaiters) return 1;
       const baseDelayMs = position <= 1 ? firstMs : position * POLL_DELAY_PER_POSITION_MS;
-      const delayMs = Math.min(baseDelayMs * backoffFactor, claimMs / 2) * (0.75 + randomFraction(clock) / 2);
+      const delayMs =
+        Math.min(baseDelayMs * backoffFactor, claimWindowMs / 2) * (0.75 + randomFraction(clock) / 2);
       return position <= 1 ? Math.min(delayMs, freeInMs + 1) : delayMs;
     },
   };

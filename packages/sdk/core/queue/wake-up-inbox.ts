@@ -1,21 +1,21 @@
 import { type Clock, raceTimeout } from "../clock.ts";
-import type { WakeUp } from "./wake-up-message.ts";
+import type { WakeUpMessage } from "./wake-up-message.ts";
 
 /** One waiter's notifications, in arrival order. */
 export interface WakeUpInbox {
-  put(wakeUp: WakeUp): void;
+  put(wakeUp: WakeUpMessage): void;
   /** Resolves to the next notification, or undefined after `timeoutMs`. Rejects with the abort reason. */
-  next(timeoutMs: number, signal: AbortSignal | undefined): Promise<WakeUp | undefined>;
+  next(timeoutMs: number, signal: AbortSignal | undefined): Promise<WakeUpMessage | undefined>;
   close(): void;
 }
 
 export function createInbox(clock: Clock, close: () => void): WakeUpInbox {
-  const unreadWakeUps: WakeUp[] = [];
-  let onArrival = () => {};
+  const unreadWakeUps: WakeUpMessage[] = [];
+  let onWakeUpArrived = () => {};
   return {
     put(wakeUp) {
       unreadWakeUps.push(wakeUp);
-      onArrival();
+      onWakeUpArrived();
     },
     async next(timeoutMs, signal) {
       // Avoid even a 0 ms timer, which would hang under fake timers.
@@ -23,10 +23,10 @@ export function createInbox(clock: Clock, close: () => void): WakeUpInbox {
         signal?.throwIfAborted();
         return unreadWakeUps.shift();
       }
-      const nextArrival = new Promise<void>((resolve) => {
-        onArrival = resolve;
+      const nextWakeUpPromise = new Promise<void>((resolve) => {
+        onWakeUpArrived = resolve;
       });
-      await raceTimeout(clock, timeoutMs, nextArrival, signal);
+      await raceTimeout(clock, timeoutMs, nextWakeUpPromise, signal);
       return unreadWakeUps.shift();
     },
     close,

@@ -13,12 +13,12 @@ export interface Reservation {
  *   goes to a waiter that was dropped from the queue or is being checked for liveness.
  * - `poll`: poll now, because a notification may have been missed.
  */
-export type WakeUp =
+export type WakeUpMessage =
   | Reservation
   | { readonly type: "first"; readonly freeInMs: number; readonly isBackup?: true }
   | { readonly type: "poll" };
 
-export const POLL_WAKE_UP: WakeUp = { type: "poll" };
+export const POLL_NOW_MESSAGE: WakeUpMessage = { type: "poll" };
 
 /**
  * Decodes `granted <nonce> <fence> <server time> <lease ms>` or `first <nonce> <free in ms> [deputy]`. Newer
@@ -26,7 +26,7 @@ export const POLL_WAKE_UP: WakeUp = { type: "poll" };
  */
 export function decodeWakeUp(message: string): {
   readonly nonce: string;
-  readonly wakeUp: WakeUp | undefined;
+  readonly wakeUp: WakeUpMessage | undefined;
 } {
   const [type, nonceField = "", ...fields] = message.split(" ");
   // Legacy: prerelease 1 appends "~" and other queue entry fields to the nonce.
@@ -38,7 +38,7 @@ export function decodeWakeUp(message: string): {
     return { nonce, wakeUp: { type, freeInMs, ...(fields[1] === "deputy" && { isBackup: true }) } };
   }
   // Unknown types come from newer versions and may be relevant, so poll.
-  return { nonce, wakeUp: POLL_WAKE_UP };
+  return { nonce, wakeUp: POLL_NOW_MESSAGE };
 }
 
 function decodeReservation(fields: readonly string[]): Reservation | undefined {

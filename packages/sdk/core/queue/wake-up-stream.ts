@@ -2,7 +2,7 @@ import { backgroundTimer, type Clock, elapsedMs, type Instant, instant } from ".
 import type { RunInAsyncContext } from "../request-scope.ts";
 import type { Subscribe } from "../store/store.ts";
 import { createInbox, type WakeUpInbox } from "./wake-up-inbox.ts";
-import { decodeWakeUp, POLL_WAKE_UP } from "./wake-up-message.ts";
+import { decodeWakeUp, POLL_NOW_MESSAGE } from "./wake-up-message.ts";
 
 /**
  * How long the stream stays open with no waiters. It must close eventually, or it would keep a Node process alive. A
@@ -42,8 +42,8 @@ export class WakeUpStream {
   #isOpen = false;
   #resubscribeAt = Number.NEGATIVE_INFINITY;
   #reconnectDelayMs = 0;
-  #timer: unknown;
-  #lastTickAt: Instant | undefined;
+  #idleCheckTimer: unknown;
+  #lastFreezeCheckAt: Instant | undefined;
 
   constructor(clock: Clock, subscribe: Subscribe | undefined, channel: string, options: WakeUpOptions = {}) {
     this.#clock = clock;
@@ -53,7 +53,7 @@ export class WakeUpStream {
   }
 
   get open(): boolean {
-    this.#closeIfFrozen();
+    this.#closeIfProcessFroze();
     return this.#isOpen;
   }
 
@@ -69,13 +69,13 @@ export class WakeUpStream {
   }
 
   listen(nonce: string): WakeUpInbox {
-    this.#closeIfFrozen();
+    this.#closeIfProcessFroze();
     const inbox = createInbox(this.#clock, () => {
       this.#inboxByNonce.delete(nonce);
-      this.#tick();
+      this.#checkIdleOrFrozen();
     });
     this.#inboxByNonce.set(nonce, inbox);
-    this.#tick();
+    this.#checkIdleOrFrozen();
     return inbox;
   }
 
@@ -83,7 +83,7 @@ export class WakeUpStream {
     const { shared: inSharedContext = (fn) => void fn() } = this.#options;
     const controller = new AbortController();
     this.#streamController = controller;
-    this.#tick();
+    this.#checkIdleOrFrozen();
     return new Promise<void>((resolve) => inSharedContext(() => resolve(this.#connect(controller)))).finally(
       () => {
         if (this.#streamController === controller) this.#connectPromise = undefined;
@@ -127,37 +127,46 @@ export class WakeUpStream {
     this.#wakeAllWaiters();
   }
 
-  #tick(idleMs = 0): void {
+  #checkIdleOrFrozen(idleMs = 0): void {
     const clock = this.#clock;
-    this.#closeIfFrozen();
-    clock.clearTimeout(this.#timer);
+    this.#closeIfProcessFroze();
+    clock.clearTimeout(this.#idleCheckTimer);
     if (!this.#streamController) return;
-    this.#lastTickAt = instant(clock);
+    this.#lastFreezeCheckAt = instant(clock);
     const maxIdleMs = this.#options.isHoldingLock?.() ? MAX_IDLE_MS : MIN_IDLE_MS;
     if (this.#inboxByNonce.size > 0)
-      this.#timer = backgroundTimer(clock, () => this.#tick(), FREEZE_CHECK_INTERVAL_MS);
+      this.#idleCheckTimer = backgroundTimer(
+        clock,
+        () => this.#checkIdleOrFrozen(),
+        FREEZE_CHECK_INTERVAL_MS,
+      );
     else if (idleMs < maxIdleMs)
-      this.#timer = backgroundTimer(clock, () => this.#tick(idleMs + MIN_IDLE_MS), MIN_IDLE_MS);
+      this.#idleCheckTimer = backgroundTimer(
+        clock,
+        () => this.#checkIdleOrFrozen(idleMs + MIN_IDLE_MS),
+        MIN_IDLE_MS,
+      );
     else this.#close();
   }
 
-  #closeIfFrozen(): void {
-    if (!this.#lastTickAt || elapsedMs(this.#clock, this.#lastTickAt) < FREEZE_THRESHOLD_MS) return;
+  #closeIfProcessFroze(): void {
+    if (!this.#lastFreezeCheckAt || elapsedMs(this.#clock, this.#lastFreezeCheckAt) < FREEZE_THRESHOLD_MS)
+      return;
     this.#close();
     this.#wakeAllWaiters();
   }
 
   #close(): void {
     const controller = this.#streamController;
-    this.#clock.clearTimeout(this.#timer);
+    this.#clock.clearTimeout(this.#idleCheckTimer);
     this.#streamController = undefined;
     this.#connectPromise = undefined;
-    this.#lastTickAt = undefined;
+    this.#lastFreezeCheckAt = undefined;
     this.#isOpen = false;
     controller?.abort();
   }
 
   #wakeAllWaiters(): void {
-    for (const inbox of this.#inboxByNonce.values()) inbox.put(POLL_WAKE_UP);
+    for (const inbox of this.#inboxByNonce.values()) inbox.put(POLL_NOW_MESSAGE);
   }
 }

@@ -2,10 +2,10 @@ import { raceTimeout } from "../clock.ts";
 import type { RunOptions } from "../store/store.ts";
 import { failedVoteOutcome, type Outcome } from "./failed-vote.ts";
 import { findRepeatedValue, nthLargest } from "./majority-math.ts";
-import { deductDrift, type QuorumClient, type QuorumNode } from "./quorum.ts";
-import { createRound } from "./request-round.ts";
-import { type VoteCandidate, type VoteResult, withdrawVote } from "./vote.ts";
-import { Ballot, type Voter } from "./vote-collector.ts";
+import { deductClockDrift, type QuorumClient, type QuorumNode } from "./quorum.ts";
+import { createRequestRound } from "./request-round.ts";
+import { type QuorumAcquireTry, type VoteResult, withdrawVote } from "./vote.ts";
+import { VoteCollector, type Voter } from "./vote-collector.ts";
 
 /**
  * Tries once to acquire locks on a majority of nodes. Voting works as in Redlock (redis.io, "Distributed Locks with
@@ -18,13 +18,13 @@ import { Ballot, type Voter } from "./vote-collector.ts";
  */
 export async function acquireMajority(
   client: QuorumClient,
-  candidate: VoteCandidate,
+  acquireTry: QuorumAcquireTry,
   firstNode: QuorumNode | undefined,
   slowNodeWaitFactor: number,
   options: RunOptions,
 ): Promise<Outcome> {
-  const ballot = new Ballot(client, candidate, slowNodeWaitFactor, options);
-  const firstVote = firstNode && (await ballot.request(firstNode));
+  const voteCollector = new VoteCollector(client, acquireTry, slowNodeWaitFactor, options);
+  const firstVote = firstNode && (await voteCollector.request(firstNode));
   if (firstVote?.vote === "no") {
     const { blocked, freeInMs, heldForMs, serverNow } = firstVote;
     return { status: "held", blocked, freeInMs, heldForMs, serverNow, rejectedBy: firstNode };
@@ -32,36 +32,38 @@ export async function acquireMajority(
 
   let outcome: Outcome;
   try {
-    outcome = (await tryWinMajority(client, candidate, ballot)) ?? failedVoteOutcome(client, ballot.votes);
+    outcome =
+      (await tryWinMajority(client, acquireTry, voteCollector)) ??
+      failedVoteOutcome(client, voteCollector.votes);
   } catch (error) {
-    if (!options.signal?.aborted) await withdrawVotes(client, candidate, ballot, options.signal);
+    if (!options.signal?.aborted) await withdrawVotes(client, acquireTry, voteCollector, options.signal);
     throw error;
   }
-  if (outcome.status === "granted" && outcome.owner === candidate.claim.owner) return outcome;
+  if (outcome.status === "granted" && outcome.owner === acquireTry.claim.owner) return outcome;
   // Either this try failed, or an earlier try of the same attempt holds the lease. In both cases this try's votes
   // aren't needed, so withdraw them.
-  const mayHaveVotesLeft = await withdrawVotes(client, candidate, ballot, options.signal);
+  const mayHaveVotesLeft = await withdrawVotes(client, acquireTry, voteCollector, options.signal);
   return outcome.status === "held" ? { ...outcome, unsettled: mayHaveVotesLeft } : outcome;
 }
 
 async function tryWinMajority(
   client: QuorumClient,
-  candidate: VoteCandidate,
-  ballot: Ballot,
+  acquireTry: QuorumAcquireTry,
+  voteCollector: VoteCollector,
 ): Promise<Outcome | undefined> {
   try {
-    const voters = await ballot.collectVotes();
+    const voters = await voteCollector.collectVotes();
     if (!voters) return undefined;
-    const fences = chooseFences(client, candidate, voters);
-    const confirmedVoters = await ballot.recordFences(fences);
+    const fences = chooseFences(client, acquireTry, voters);
+    const confirmedVoters = await voteCollector.recordFences(fences);
     if (!confirmedVoters) return undefined;
     // Each node has its own clock, so only durations can be compared.
     const remainingDurations = confirmedVoters.map(({ remainingMs }) => remainingMs);
-    const remainingMs = deductDrift(client, nthLargest(remainingDurations, client.majority));
+    const remainingMs = deductClockDrift(client, nthLargest(remainingDurations, client.majority));
     const [{ owner, serverNow }] = confirmedVoters as [Voter];
     return { status: "granted", remainingMs, owner, serverNow, fences };
   } finally {
-    ballot.close();
+    voteCollector.close();
   }
 }
 
@@ -72,7 +74,7 @@ async function tryWinMajority(
  */
 function chooseFences(
   { majority }: QuorumClient,
-  { names, claim }: VoteCandidate,
+  { names, claim }: QuorumAcquireTry,
   voters: readonly Voter[],
 ): number[] {
   const maxFence = Math.max(...voters.flatMap(({ fences }) => fences));
@@ -90,16 +92,18 @@ function chooseFences(
  */
 async function withdrawVotes(
   client: QuorumClient,
-  { names, claim }: VoteCandidate,
-  ballot: Ballot,
+  { names, claim }: QuorumAcquireTry,
+  voteCollector: VoteCollector,
   signal: AbortSignal | undefined,
 ): Promise<boolean> {
-  const round = createRound(client, {}, 1);
-  round.markDecided();
+  const withdrawalRound = createRequestRound(client, {}, 1);
+  withdrawalRound.markDecided();
   const withdrawVotesWhere = (matchesVote: (vote: VoteResult | undefined) => boolean) =>
     client.nodes
-      .filter((node) => matchesVote(ballot.votes.get(node)))
-      .map((node) => round.send(node, (options) => withdrawVote(client, node, names, claim, "try", options)));
+      .filter((node) => matchesVote(voteCollector.votes.get(node)))
+      .map((node) =>
+        withdrawalRound.send(node, (options) => withdrawVote(client, node, names, claim, "try", options)),
+      );
   const knownVoteWithdrawals = withdrawVotesWhere(
     (vote) => vote?.vote === "yes" && vote.owner === claim.owner,
   );
@@ -108,7 +112,7 @@ async function withdrawVotes(
   client.background(Promise.all([...knownVoteWithdrawals, ...possibleVoteWithdrawals]));
   const replies = await raceTimeout(
     client.clock,
-    ballot.slowNodeTimeoutMs(),
+    voteCollector.slowNodeTimeoutMs(),
     Promise.all(knownVoteWithdrawals),
     signal,
   );

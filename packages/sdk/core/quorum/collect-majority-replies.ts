@@ -3,7 +3,7 @@ import { nthLargest } from "./majority-math.ts";
 import type { NodeError } from "./node-errors.ts";
 import { PendingRequests } from "./pending-requests.ts";
 import type { Quorum, QuorumNode } from "./quorum.ts";
-import { createRound } from "./request-round.ts";
+import { createRequestRound } from "./request-round.ts";
 
 export interface QuorumRequest {
   /** How many numbers each node returns, one per lock. A node returns 0 to vote no for that lock. */
@@ -23,20 +23,20 @@ export interface QuorumResult {
 }
 
 /** Returns once every lock has a result or all requests have finished. */
-export async function collectReplies(
+export async function collectMajorityReplies(
   quorum: Quorum,
   request: QuorumRequest,
   options: RunOptions,
 ): Promise<QuorumResult> {
   options.signal?.throwIfAborted();
-  const round = createRound(quorum, options, request.retries);
+  const requestRound = createRequestRound(quorum, options, request.retries);
   const replies: number[][] = [];
   const errors: NodeError[] = [];
   const sendToNode = async (node: QuorumNode) => {
-    const reply = await round.send(
+    const reply = await requestRound.send(
       node,
       (nodeOptions) => request.send(node, nodeOptions),
-      (lockValues) => (lockValues.every((lockValue) => lockValue > 0) ? "yes" : "no"),
+      (perLockResults) => (perLockResults.every((lockResult) => lockResult > 0) ? "yes" : "no"),
     );
     if ("error" in reply) errors.push(reply.error);
     else replies.push(reply.value);
@@ -46,23 +46,26 @@ export async function collectReplies(
 
   try {
     for (;;) {
-      const majorityValues = Array.from({ length: request.count }, (_, i) =>
-        majorityValue(
+      const majorityResults = Array.from({ length: request.count }, (_, i) =>
+        findMajorityResult(
           quorum,
-          replies.map((lockValues) => lockValues[i] ?? 0),
+          replies.map((perLockResults) => perLockResults[i] ?? 0),
         ),
       );
-      if (pendingRequests.count === 0 || !majorityValues.includes(undefined))
-        return { results: majorityValues, errors };
+      if (pendingRequests.count === 0 || !majorityResults.includes(undefined))
+        return { results: majorityResults, errors };
       await pendingRequests.next();
     }
   } finally {
-    round.markDecided();
+    requestRound.markDecided();
   }
 }
 
-function majorityValue({ majority, nodes }: Quorum, lockValues: readonly number[]): number | undefined {
-  const yesVotes = lockValues.filter((lockValue) => lockValue > 0);
+function findMajorityResult(
+  { majority, nodes }: Quorum,
+  perLockResults: readonly number[],
+): number | undefined {
+  const yesVotes = perLockResults.filter((lockResult) => lockResult > 0);
   if (yesVotes.length >= majority) return nthLargest(yesVotes, majority);
-  return lockValues.length - yesVotes.length > nodes.length - majority ? 0 : undefined;
+  return perLockResults.length - yesVotes.length > nodes.length - majority ? 0 : undefined;
 }

@@ -1,11 +1,11 @@
 import { type Claim, UNQUEUED_TERMS } from "../commands/attempt-types.ts";
 import type { RunOptions } from "../store/store.ts";
-import { collectReplies } from "./collect-majority-replies.ts";
+import { collectMajorityReplies } from "./collect-majority-replies.ts";
 import { checkRecordVersions, noMajorityError } from "./node-errors.ts";
-import { deductDrift, type QuorumClient, type QuorumNode } from "./quorum.ts";
+import { deductClockDrift, type QuorumClient, type QuorumNode } from "./quorum.ts";
 import { endAttempt } from "./release.ts";
-import { createRound } from "./request-round.ts";
-import { toAttemptClaim } from "./try-acquire.ts";
+import { createRequestRound } from "./request-round.ts";
+import { stripTrySuffix } from "./try-acquire.ts";
 import { proposeFence, requestVote } from "./vote.ts";
 
 interface LeaseToExtend extends Claim {
@@ -19,12 +19,12 @@ interface LeaseToExtend extends Claim {
  *
  * @throws HoldfastError `unavailable` if the result would be -1 for all leases.
  */
-export async function extend(
+export async function extendOnQuorum(
   client: QuorumClient,
   leases: readonly LeaseToExtend[],
   options: RunOptions,
 ): Promise<number[]> {
-  const holdingNodes: QuorumNode[] = [];
+  const nodesHoldingLease: QuorumNode[] = [];
   const send = async (node: QuorumNode, nodeOptions: RunOptions) => {
     const names = leases.map(({ name }) => name);
     const remainingDurations = checkRecordVersions(
@@ -32,12 +32,16 @@ export async function extend(
       await client.commandsFor(node).extend(leases, nodeOptions),
     );
     remainingDurations.forEach((remainingMs, i) => {
-      if (remainingMs > 0) holdingNodes[i] ??= node;
+      if (remainingMs > 0) nodesHoldingLease[i] ??= node;
     });
     if (remainingDurations.includes(0)) client.background(restoreMissingLeases(node, remainingDurations));
     return remainingDurations;
   };
-  const resultPromise = collectReplies(client, { count: leases.length, retries: 0, send }, options);
+  const majorityResultPromise = collectMajorityReplies(
+    client,
+    { count: leases.length, retries: 0, send },
+    options,
+  );
   /**
    * Restores leases that the majority has but this node lacks. The node may have responded before the majority's result
    * was known, so this waits for that result first.
@@ -46,19 +50,19 @@ export async function extend(
     node: QuorumNode,
     remainingDurations: readonly number[],
   ): Promise<void> {
-    const { results } = await resultPromise;
-    const restorations = leases.map((lease, i) => {
+    const { results } = await majorityResultPromise;
+    const restorePromises = leases.map((lease, i) => {
       const isLeaseMissing = remainingDurations[i] === 0 && (results[i] ?? 0) > 0;
-      return isLeaseMissing ? regainVote(client, node, lease, holdingNodes[i]) : undefined;
+      return isLeaseMissing ? regainVote(client, node, lease, nodesHoldingLease[i]) : undefined;
     });
-    await Promise.all(restorations);
+    await Promise.all(restorePromises);
   }
-  const { results, errors } = await resultPromise;
+  const { results, errors } = await majorityResultPromise;
   if (results.every((remainingMs) => remainingMs === undefined)) throw noMajorityError(client, errors);
   for (const [i, lease] of leases.entries())
-    if (results[i] === 0) client.background(endAttempt(client, [lease.name], toAttemptClaim(lease), {}));
+    if (results[i] === 0) client.background(endAttempt(client, [lease.name], stripTrySuffix(lease), {}));
   return results.map((remainingMs = -1) =>
-    remainingMs > 0 ? deductDrift(client, remainingMs) : remainingMs,
+    remainingMs > 0 ? deductClockDrift(client, remainingMs) : remainingMs,
   );
 }
 
@@ -67,20 +71,22 @@ export async function extend(
  * or was unreachable. Without this, a long-lived lease would lose a vote with each replaced node and eventually lose
  * its majority.
  *
- * @param holdingNode - A node that knows the lease's fencing token and metadata.
+ * @param nodeHoldingLease - A node that knows the lease's fencing token and metadata.
  */
 async function regainVote(
   client: QuorumClient,
   node: QuorumNode,
   lease: LeaseToExtend,
-  holdingNode: QuorumNode | undefined,
+  nodeHoldingLease: QuorumNode | undefined,
 ): Promise<void> {
   const { name, ttlMs } = lease;
-  const { send, markDecided } = createRound(client, {});
+  const { send, markDecided } = createRequestRound(client, {});
   markDecided();
   const inspectResult =
-    holdingNode &&
-    (await send(holdingNode, (options) => client.commandsFor(holdingNode).inspect(name, 1, options)));
+    nodeHoldingLease &&
+    (await send(nodeHoldingLease, (options) =>
+      client.commandsFor(nodeHoldingLease).inspect(name, 1, options),
+    ));
   const holder = inspectResult && "value" in inspectResult ? inspectResult.value.holders[0] : undefined;
   const metadata = holder?.metadata === undefined ? "" : JSON.stringify(holder.metadata);
   await requestVote(client, send, node, {

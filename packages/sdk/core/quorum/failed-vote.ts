@@ -30,14 +30,14 @@ export function failedVoteOutcome(quorum: Quorum, votes: ReadonlyMap<QuorumNode,
   if (endedVoteCount >= majority || (endedVoteCount > 0 && noVotes.length === 0)) return { status: "ended" };
   const [firstNoVote] = noVotes;
   if (firstNoVote) {
-    const yesVoteFreeInMs = nodeVotes.filter(({ vote }) => vote === "yes").map(() => 0);
-    const sortedFreeInMs = [...yesVoteFreeInMs, ...noVotes.map(({ freeInMs }) => freeInMs)].sort(
+    const yesVoterWaitsMs = nodeVotes.filter(({ vote }) => vote === "yes").map(() => 0);
+    const sortedWaitsMs = [...yesVoterWaitsMs, ...noVotes.map(({ freeInMs }) => freeInMs)].sort(
       (a, b) => a - b,
     );
     return {
       status: "held",
       blocked: firstNoVote.blocked,
-      freeInMs: sortedFreeInMs[majority - 1] ?? Math.max(...sortedFreeInMs),
+      freeInMs: sortedWaitsMs[majority - 1] ?? Math.max(...sortedWaitsMs),
       heldForMs: Math.max(...noVotes.map(({ heldForMs }) => heldForMs)),
       serverNow: firstNoVote.serverNow,
       rejectedBy: noVotes.length >= majority ? firstNoVote.node : undefined,
@@ -60,8 +60,8 @@ function explainMissingVotes(nodeVotes: readonly (VoteResult & { readonly node: 
           "new quorum, call foundQuorum once with your locks' namespace)"
       : "restarted, and can't vote until a majority of nodes respond with their data intact";
   };
-  const reasons = groupBy(nodeVotes.filter(explainVote), explainVote).map(
+  const missingVoteReasons = groupBy(nodeVotes.filter(explainVote), explainVote).map(
     (group) => `${group.map(({ node }) => node.label).join(", ")}: ${explainVote(group[0])}`,
   );
-  return reasons.join("; ") || "the votes expired before the fencing token was written";
+  return missingVoteReasons.join("; ") || "the votes expired before the fencing token was written";
 }

@@ -6,7 +6,7 @@ import { checkDistinctNodes } from "./node-errors.ts";
 import { readMembership } from "./node-membership.ts";
 import type { QuorumOptions } from "./options.ts";
 import { createQuorum, createQuorumClient } from "./quorum.ts";
-import { sendToAll } from "./request-round.ts";
+import { sendToAllNodes } from "./request-round.ts";
 
 /** Options for `foundQuorum`. Here, `nodeTimeoutMs` is 5,000 by default. */
 export interface FoundingOptions
@@ -44,11 +44,13 @@ export async function foundQuorum(stores: readonly Store[], options: FoundingOpt
     maxTtlMs: MIN_TTL_MS,
   });
   const quorum = createQuorumClient(baseQuorum, namespace, undefined);
-  const memberships = await sendToAll(quorum, {}, (node, options) => readMembership(quorum, node, options));
-  if (memberships.errors[0]) throw memberships.errors[0];
-  checkDistinctNodes(memberships.values.map(({ epoch }, i) => [quorum.nodes[i]?.label ?? "", epoch]));
-  const minFence = Math.max(...memberships.values.map(({ maxFence }) => maxFence));
-  const admissionResults = await sendToAll(quorum, {}, (node, options) =>
+  const membershipResults = await sendToAllNodes(quorum, {}, (node, options) =>
+    readMembership(quorum, node, options),
+  );
+  if (membershipResults.errors[0]) throw membershipResults.errors[0];
+  checkDistinctNodes(membershipResults.values.map(({ epoch }, i) => [quorum.nodes[i]?.label ?? "", epoch]));
+  const minFence = Math.max(...membershipResults.values.map(({ maxFence }) => maxFence));
+  const admissionResults = await sendToAllNodes(quorum, {}, (node, options) =>
     readMembership(quorum, node, options, { epoch: "", minFence }),
   );
   if (admissionResults.errors[0]) throw admissionResults.errors[0];

@@ -8,7 +8,7 @@ import { findRepeatedValue, nthLargest } from "./majority-math.ts";
 import { noMajorityError } from "./node-errors.ts";
 import { readHealth } from "./node-health.ts";
 import type { QuorumClient } from "./quorum.ts";
-import { sendToAll } from "./request-round.ts";
+import { sendToAllNodes } from "./request-round.ts";
 
 /**
  * Returns each lock's state with per-node details, or `undefined` for a name that isn't a lock. A lock is considered
@@ -16,16 +16,16 @@ import { sendToAll } from "./request-round.ts";
  *
  * @throws HoldfastError `unavailable` if no majority responds.
  */
-export async function inspect(
+export async function inspectOnQuorum(
   client: QuorumClient,
   names: readonly string[],
-  limit: number,
+  maxListedCallers: number,
   options: RunOptions,
 ): Promise<(InspectReply | undefined)[]> {
   if (names.length === 0) return [];
   const [{ replies, values, errors }, nodeHealths] = await Promise.all([
-    sendToAll(client, options, (node, nodeOptions) =>
-      client.commandsFor(node).inspectAll(names, limit, nodeOptions),
+    sendToAllNodes(client, options, (node, nodeOptions) =>
+      client.commandsFor(node).inspectAll(names, maxListedCallers, nodeOptions),
     ),
     readHealth(client, options),
   ]);
@@ -36,44 +36,43 @@ export async function inspect(
     if (lockStates.length < values.length) return undefined;
     const nodes = nodeHealths.map(({ latencyMs, ...node }, nodeIndex) => {
       const reply = replies[nodeIndex];
-      const state = reply && "value" in reply ? reply.value[i] : undefined;
-      const hash = state?.holders[0]?.hash ?? "";
-      return { ...node, latencyMs: Math.round(latencyMs), hash, fence: state?.fence ?? 0 };
+      const nodeLockState = reply && "value" in reply ? reply.value[i] : undefined;
+      const hash = nodeLockState?.holders[0]?.hash ?? "";
+      return { ...node, latencyMs: Math.round(latencyMs), hash, fence: nodeLockState?.fence ?? 0 };
     });
     return { ...mergeNodeStates(client, lockStates), nodes };
   });
 }
 
 /** For a name that isn't a lock, returns a node's error describing what's stored there, if any. */
-export async function findUnreadableError(
+export async function findUnreadableRecordError(
   client: QuorumClient,
   name: string,
   options: RunOptions,
 ): Promise<unknown> {
-  const { errors } = await sendToAll(client, options, (node, nodeOptions) =>
+  const { errors } = await sendToAllNodes(client, options, (node, nodeOptions) =>
     client.commandsFor(node).inspect(name, 1, nodeOptions),
   );
   return errors.find(isUnreadableRecord);
 }
 
-function mergeNodeStates(client: QuorumClient, states: readonly InspectReply[]): InspectReply {
+function mergeNodeStates(client: QuorumClient, nodeLockStates: readonly InspectReply[]): InspectReply {
   const { majority } = client;
   const statesWithHolder = findMajorityGroup(
     client,
-    states.length,
-    states,
+    nodeLockStates.length,
+    nodeLockStates,
     ({ holders }) => holders[0]?.hash,
   );
-  const usedLockStates = states.filter(({ kind }) => kind !== "unused");
-  const [baseState] = (statesWithHolder ?? (usedLockStates.length > 0 ? usedLockStates : states)) as [
-    InspectReply,
-  ];
-  const fence = agreeOnFence(
-    states.map((state) => state.fence),
+  const existingLockStates = nodeLockStates.filter(({ kind }) => kind !== "unused");
+  const [baseLockState] = (statesWithHolder ??
+    (existingLockStates.length > 0 ? existingLockStates : nodeLockStates)) as [InspectReply];
+  const fence = findMajorityFence(
+    nodeLockStates.map((state) => state.fence),
     majority,
   );
-  const freeLockState = { ...baseState, used: 0, fence, waiting: 0, holders: [], waiters: [] };
-  const [holder] = baseState.holders;
+  const freeLockState = { ...baseLockState, used: 0, fence, waiting: 0, holders: [], waiters: [] };
+  const [holder] = baseLockState.holders;
   if (!statesWithHolder || !holder) return freeLockState;
   // Each node has its own clock, so only durations can be compared.
   const remainingDurations = statesWithHolder.map(
@@ -86,8 +85,9 @@ function mergeNodeStates(client: QuorumClient, states: readonly InspectReply[]):
       {
         ...holder,
         expiry:
-          baseState.serverNow + nthLargest(remainingDurations, Math.min(majority, remainingDurations.length)),
-        fence: agreeOnFence(
+          baseLockState.serverNow +
+          nthLargest(remainingDurations, Math.min(majority, remainingDurations.length)),
+        fence: findMajorityFence(
           statesWithHolder.map((state) => state.holders[0]?.fence ?? 0),
           majority,
         ),
@@ -105,7 +105,7 @@ function mergeNodeStates(client: QuorumClient, states: readonly InspectReply[]):
  * may have one that was never granted. If too few nodes respond to show a majority, returns the smallest token, which
  * never exceeds the lease's.
  */
-function agreeOnFence(fences: readonly number[], majority: number): number {
+function findMajorityFence(fences: readonly number[], majority: number): number {
   return findRepeatedValue(fences, majority) ?? Math.min(...fences);
 }
 
@@ -117,11 +117,13 @@ function agreeOnFence(fences: readonly number[], majority: number): number {
 function findMajorityGroup<T>(
   { majority, nodes }: QuorumClient,
   replyCount: number,
-  states: readonly T[],
+  nodeLockStates: readonly T[],
   getHolderId: (state: T) => string | undefined,
 ): [T, ...T[]] | undefined {
   const minGroupSize = Math.max(majority - (nodes.length - replyCount), 1);
-  return groupBy(states.filter(getHolderId), getHolderId).find((group) => group.length >= minGroupSize);
+  return groupBy(nodeLockStates.filter(getHolderId), getHolderId).find(
+    (group) => group.length >= minGroupSize,
+  );
 }
 
 /** The holder is omitted unless a majority agrees on it. */
@@ -130,7 +132,7 @@ export async function listQuorumLocks(
   names: readonly string[],
   options: RunOptions,
 ): Promise<ListedLock[]> {
-  const { values, errors } = await sendToAll(client, options, ({ store }, nodeOptions) =>
+  const { values, errors } = await sendToAllNodes(client, options, ({ store }, nodeOptions) =>
     listNamedLocks(store, client.namespace, names, nodeOptions),
   );
   if (values.length < client.majority) throw noMajorityError(client, errors);

@@ -4,18 +4,20 @@ import { kindMismatchError, scriptCaller } from "../commands/script-caller.ts";
 import { invalid } from "../errors.ts";
 import type { Emit, Verb } from "../events.ts";
 import type { RunOptions, Script, Store } from "../store/store.ts";
-import { extend } from "./extend.ts";
-import { findUnreadableError, inspect } from "./inspect.ts";
+import { extendOnQuorum } from "./extend.ts";
+import { findUnreadableRecordError, inspectOnQuorum } from "./inspect.ts";
 import { createQuorumClient, type Quorum } from "./quorum.ts";
 import { endAttempt, forceRelease } from "./release.ts";
-import { toAttemptClaim, tryToAcquire } from "./try-acquire.ts";
+import { stripTrySuffix, tryToAcquire } from "./try-acquire.ts";
 
 /** `store` is the quorum store or a wrapper around it. */
 export function quorumCommands(quorum: Quorum, store: Store, namespace: string, emit: Emit): StoreCommands {
   const client = createQuorumClient(quorum, namespace, emit);
   const runCommand = createCommandRunner(store, namespace, emit);
   const inspectAll: StoreCommands["inspectAll"] = (names, limit, options) =>
-    runCommand("inspect", "inspect", names, options, (options) => inspect(client, names, limit, options));
+    runCommand("inspect", "inspect", names, options, (options) =>
+      inspectOnQuorum(client, names, limit, options),
+    );
   return {
     // Every node stores every lock, so one request can cover multiple locks.
     slotOf: () => 0,
@@ -42,17 +44,17 @@ export function quorumCommands(quorum: Quorum, store: Store, namespace: string, 
     },
     async extend(leases, options) {
       for (const { ttlMs } of leases) checkTtl(quorum, ttlMs);
-      return runCommand("extend", "extend", toNames(leases), options, (options) =>
-        extend(client, leases, options),
+      return runCommand("extend", "extend", toLockNames(leases), options, (options) =>
+        extendOnQuorum(client, leases, options),
       );
     },
     release: (leases, claim, options) =>
-      runCommand("release", "release", toNames(leases), options, (options) =>
-        endAttempt(client, toNames(leases), toAttemptClaim(claim), options),
+      runCommand("release", "release", toLockNames(leases), options, (options) =>
+        endAttempt(client, toLockNames(leases), stripTrySuffix(claim), options),
       ),
-    async takeBack(targets, claim, _, options) {
-      await runCommand("cancel", "release", toNames(targets), options, (options) =>
-        endAttempt(client, toNames(targets), claim, options),
+    async takeBack(lockTargets, claim, _, options) {
+      await runCommand("cancel", "release", toLockNames(lockTargets), options, (options) =>
+        endAttempt(client, toLockNames(lockTargets), claim, options),
       );
     },
     forceRelease: (name, attempt, options, holder) =>
@@ -61,7 +63,8 @@ export function quorumCommands(quorum: Quorum, store: Store, namespace: string, 
       ),
     async inspect(name, limit, options) {
       const [lockState] = await inspectAll([name], limit, options);
-      if (!lockState) throw (await findUnreadableError(client, name, options)) ?? kindMismatchError(name, []);
+      if (!lockState)
+        throw (await findUnreadableRecordError(client, name, options)) ?? kindMismatchError(name, []);
       return lockState;
     },
     inspectAll,
@@ -72,7 +75,7 @@ export function quorumCommands(quorum: Quorum, store: Store, namespace: string, 
   };
 }
 
-function toNames(items: readonly { readonly name: string }[]): string[] {
+function toLockNames(items: readonly { readonly name: string }[]): string[] {
   return items.map(({ name }) => name);
 }
 

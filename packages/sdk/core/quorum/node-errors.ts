@@ -60,12 +60,12 @@ export function noMajorityError(
 /**
  * Rejects a database that's listed as two nodes, because it would get two votes.
  *
- * @param epochs - Each node's label and membership epoch.
+ * @param nodeEpochs - Each node's label and membership epoch.
  * @throws HoldfastError `invalid-argument`
  */
-export function checkDistinctNodes(epochs: readonly (readonly [label: string, epoch: string])[]): void {
+export function checkDistinctNodes(nodeEpochs: readonly (readonly [label: string, epoch: string])[]): void {
   const labelByEpoch = new Map<string, string>();
-  for (const [label, epoch] of epochs) {
+  for (const [label, epoch] of nodeEpochs) {
     const otherLabel = labelByEpoch.get(epoch);
     if (otherLabel !== undefined)
       throw invalid(`${otherLabel} and ${label} are the same database; each quorum node needs its own.`);

@@ -1,7 +1,7 @@
 import type { RunOptions } from "../store/store.ts";
 import { readMembership } from "./node-membership.ts";
 import type { QuorumClient } from "./quorum.ts";
-import { sendToAll } from "./request-round.ts";
+import { sendToAllNodes } from "./request-round.ts";
 
 /**
  * A quorum node's state: `voting` (healthy), `barred` (new or recovering, and not yet voting), `silent` (unresponsive),
@@ -24,7 +24,7 @@ export async function readHealth(
   quorum: QuorumClient,
   { onNotice: _, ...options }: RunOptions,
 ): Promise<readonly NodeHealth[]> {
-  const { replies } = await sendToAll(quorum, options, (node, nodeOptions) =>
+  const { replies } = await sendToAllNodes(quorum, options, (node, nodeOptions) =>
     readMembership(quorum, node, nodeOptions),
   );
   return replies.map((reply, i) => {

@@ -3,7 +3,7 @@ import { checkReadable } from "../commands/script-caller.ts";
 import { membershipScript } from "../commands/scripts.generated.ts";
 import type { RunOptions } from "../store/store.ts";
 import type { Quorum, QuorumClient, QuorumNode } from "./quorum.ts";
-import { createRound, sendToAll } from "./request-round.ts";
+import { createRequestRound, sendToAllNodes } from "./request-round.ts";
 
 interface NodeMembership {
   /** Changes whenever the node may have lost data. */
@@ -16,7 +16,7 @@ interface NodeMembership {
 }
 
 /** Script arguments for starting a new epoch if the node lost its membership (`membership.lua`). */
-export function epochArgs({ nextEpochName, maxTtlMs, restarts }: Quorum): string[] {
+export function newEpochScriptArgs({ nextEpochName, maxTtlMs, restarts }: Quorum): string[] {
   return [nextEpochName(), String(maxTtlMs), restarts];
 }
 
@@ -34,14 +34,14 @@ export async function readMembership(
   options: RunOptions,
   admission?: NodeAdmission,
 ): Promise<NodeMembership> {
-  const args = epochArgs(quorum);
+  const args = newEpochScriptArgs(quorum);
   if (admission) args.push(admission.epoch, String(admission.minFence));
   const reply = await store.run(membershipScript, [quorum.membershipKey], args, options);
   checkReadable(quorum.membershipKey, decodeList(reply));
-  const [epoch, state, recoveryWaitMs, maxFence] = decodeList(reply);
+  const [epoch, votingState, recoveryWaitMs, maxFence] = decodeList(reply);
   return {
     epoch: decodeString(epoch),
-    canVote: decodeString(state) === "voting",
+    canVote: decodeString(votingState) === "voting",
     barredForMs: decodeInteger(recoveryWaitMs),
     maxFence: decodeInteger(maxFence),
   };
@@ -55,15 +55,21 @@ export async function readMembership(
  * token is a safe minimum. If a majority lost its data, tokens continue from the greatest known token and the current
  * time.
  */
-export async function admitNode(quorum: QuorumClient, node: QuorumNode, epoch: string): Promise<boolean> {
-  const { values } = await sendToAll(quorum, {}, (peer, options) => readMembership(quorum, peer, options));
+export async function admitNodeAsVoter(
+  quorum: QuorumClient,
+  node: QuorumNode,
+  epoch: string,
+): Promise<boolean> {
+  const { values } = await sendToAllNodes(quorum, {}, (peer, options) =>
+    readMembership(quorum, peer, options),
+  );
   const recoveringNodeCount = values.filter(({ canVote }) => !canVote).length;
   const hasEnoughReplies =
     values.length - recoveringNodeCount >= quorum.majority ||
     recoveringNodeCount > quorum.nodes.length - quorum.majority;
   if (!hasEnoughReplies) return false;
   const minFence = Math.max(...values.map(({ maxFence }) => maxFence));
-  const reply = await createRound(quorum, {}).send(node, (options) =>
+  const reply = await createRequestRound(quorum, {}).send(node, (options) =>
     readMembership(quorum, node, options, { epoch, minFence }),
   );
   return "value" in reply && reply.value.canVote;

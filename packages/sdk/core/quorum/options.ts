@@ -68,7 +68,7 @@ const KNOWN_OPTIONS = [
 ];
 
 /** @throws HoldfastError `invalid-argument` for invalid nodes or options. */
-export function parseOptions(
+export function parseQuorumOptions(
   apiName: string,
   stores: readonly Store[],
   options: QuorumOptions,

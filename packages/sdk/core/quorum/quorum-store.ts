@@ -7,7 +7,7 @@ import { createCommandRunner, type QuorumScript, quorumCommands } from "./lock-c
 import { type NodeHealth, readHealth } from "./node-health.ts";
 import type { QuorumOptions } from "./options.ts";
 import { createQuorum, createQuorumClient } from "./quorum.ts";
-import { scan } from "./scan-lock-keys.ts";
+import { scanQuorumKeys } from "./scan-lock-keys.ts";
 import { emulateScript } from "./script-emulation.ts";
 
 /** Options for a quorum's `health` method. */
@@ -50,11 +50,11 @@ export function quorumStore(nodes: readonly Store[], options: QuorumOptions = {}
   const quorum = createQuorum("quorumStore", nodes, options);
   const store: QuorumStore & CommandStore = {
     locksOnly: true,
-    lockCommands: (outerStore, namespace, emit) => quorumCommands(quorum, outerStore, namespace, emit),
-    surveyNames(outerStore, namespace, names, options) {
+    lockCommands: (wrappingStore, namespace, emit) => quorumCommands(quorum, wrappingStore, namespace, emit),
+    surveyNames(wrappingStore, namespace, names, options) {
       const client = createQuorumClient(quorum, namespace, undefined);
-      const run = createCommandRunner(outerStore, namespace, undefined);
-      return run("list-locks", "inspect", names, options, (options) =>
+      const runCommand = createCommandRunner(wrappingStore, namespace, undefined);
+      return runCommand("list-locks", "inspect", names, options, (options) =>
         listQuorumLocks(client, names, options),
       );
     },
@@ -64,7 +64,7 @@ export function quorumStore(nodes: readonly Store[], options: QuorumOptions = {}
       options.onSend?.();
       return (await execute(options)) as Reply;
     },
-    scan: (cursor, pattern, count, options = {}) => scan(quorum, cursor, pattern, count, options),
+    scan: (cursor, pattern, count, options = {}) => scanQuorumKeys(quorum, cursor, pattern, count, options),
     async health(namespace = "holdfast", options = {}) {
       const { signal } = checkKnown(options, ["signal"], "health option");
       checkNamespace(namespace);

@@ -5,7 +5,7 @@ import type { StoreCommands } from "../commands/lock-commands.ts";
 import { lockCommands } from "../commands/lock-scripts.ts";
 import type { Emit } from "../events.ts";
 import type { Store } from "../store/store.ts";
-import { parseOptions, type QuorumOptions, type QuorumSettings } from "./options.ts";
+import { parseQuorumOptions, type QuorumOptions, type QuorumSettings } from "./options.ts";
 
 export interface QuorumNode {
   readonly label: string;
@@ -39,12 +39,12 @@ export interface Quorum extends Omit<QuorumSettings, "waitUntil"> {
 
 /** @throws HoldfastError `invalid-argument` for invalid nodes or options. */
 export function createQuorum(apiName: string, stores: readonly Store[], options: QuorumOptions): Quorum {
-  const { waitUntil, ...settings } = parseOptions(apiName, stores, options);
+  const { waitUntil, ...settings } = parseQuorumOptions(apiName, stores, options);
   const { clock, nodes } = settings;
   // The random part keeps try names unique when another process retries the same attempt. It's generated lazily because
   // Workers can't generate random numbers outside a request.
   let randomPrefix: string | undefined;
-  let tryCounter = 0;
+  let acquireTryCounter = 0;
   let epochCounter = 0;
   return {
     ...settings,
@@ -52,8 +52,8 @@ export function createQuorum(apiName: string, stores: readonly Store[], options:
     waiting: new Map(),
     nextTryName() {
       randomPrefix ??= randomToken(clock);
-      tryCounter = (tryCounter + 1) % 36 ** 4;
-      return randomPrefix.slice(0, 4) + tryCounter.toString(36).padStart(4, "0");
+      acquireTryCounter = (acquireTryCounter + 1) % 36 ** 4;
+      return randomPrefix.slice(0, 4) + acquireTryCounter.toString(36).padStart(4, "0");
     },
     nextEpochName() {
       randomPrefix ??= randomToken(clock);
@@ -86,6 +86,6 @@ export function createQuorumClient(quorum: Quorum, namespace: string, emit: Emit
  * Reduces a remaining duration by the configured clock drift. Dividing by 0.99 offsets the 1% that every lease already
  * deducts.
  */
-export function deductDrift({ driftFactor }: Quorum, durationMs: number): number {
+export function deductClockDrift({ driftFactor }: Quorum, durationMs: number): number {
   return Math.floor((durationMs * (1 - driftFactor)) / 0.99);
 }

@@ -1,9 +1,9 @@
 import type { Claim } from "../commands/attempt-types.ts";
 import type { RunOptions } from "../store/store.ts";
-import { collectReplies, type QuorumRequest } from "./collect-majority-replies.ts";
+import { collectMajorityReplies, type QuorumRequest } from "./collect-majority-replies.ts";
 import { noMajorityError } from "./node-errors.ts";
 import type { QuorumClient } from "./quorum.ts";
-import { sendToAll } from "./request-round.ts";
+import { sendToAllNodes } from "./request-round.ts";
 import { withdrawVote } from "./vote.ts";
 
 /**
@@ -24,25 +24,25 @@ export async function endAttempt(
     retries: 1,
     send: (node, nodeOptions) => withdrawVote(client, node, names, attemptClaim, "final", nodeOptions),
   };
-  const { results, errors } = await collectReplies(client, request, options);
+  const { results, errors } = await collectMajorityReplies(client, request, options);
   if (results.includes(undefined) && errors.length > nodes.length - majority)
     throw noMajorityError(client, errors);
   // Count an undecided result as held, because an unresponsive node may have had the lease.
-  return results.every((heldFlag) => heldFlag !== 0);
+  return results.every((lockResult) => lockResult !== 0);
 }
 
 /** Revokes a lock's leases on every node. Returns whether any node had one. */
 export async function forceRelease(
   client: QuorumClient,
   name: string,
-  attempt: string,
+  attemptId: string,
   holder: string | undefined,
   options: RunOptions,
 ): Promise<boolean> {
-  const { values, errors } = await sendToAll(
+  const { values, errors } = await sendToAllNodes(
     client,
     options,
-    (node, nodeOptions) => client.commandsFor(node).forceRelease(name, attempt, nodeOptions, holder),
+    (node, nodeOptions) => client.commandsFor(node).forceRelease(name, attemptId, nodeOptions, holder),
     (wasReleased) => (wasReleased ? "yes" : "no"),
   );
   if (values.length < client.majority) throw noMajorityError(client, errors);

@@ -23,23 +23,24 @@ export type SendToNode = <T>(
 export interface RequestRound {
   readonly send: SendToNode;
   readonly signal: AbortSignal | undefined;
-  /** Ends the round. Failed requests are then retried at most `retries` times. */
+  /** Ends the round. Failed requests are then retried at most `maxLateRetries` times. */
   markDecided(): void;
 }
 
 /** Each request uses the node timeout, capped by the caller's remaining budget. */
-export function createRound(quorum: Quorum, options: RunOptions, retries = 0): RequestRound {
+export function createRequestRound(quorum: Quorum, options: RunOptions, maxLateRetries = 0): RequestRound {
   const { clock, nodeTimeoutMs } = quorum;
   const { signal, background, onRetry } = options;
   const roundStartedAt = instant(clock);
   let isRoundOpen = true;
-  const retryWhile = (attempt: number) => isRoundOpen || attempt <= retries;
+  const retryWhile = (attemptNumber: number) => isRoundOpen || attemptNumber <= maxLateRetries;
   return {
     signal,
     async send(node, request, toVote = () => "yes") {
       const sentAt = instant(clock);
-      const leftMs = (options.budgetMs ?? Number.POSITIVE_INFINITY) - elapsedMs(clock, roundStartedAt);
-      const timeoutMs = Math.min(nodeTimeoutMs, leftMs);
+      const remainingBudgetMs =
+        (options.budgetMs ?? Number.POSITIVE_INFINITY) - elapsedMs(clock, roundStartedAt);
+      const timeoutMs = Math.min(nodeTimeoutMs, remainingBudgetMs);
       const reportVote = (vote: NodeVote) => {
         const durationMs = elapsedMs(clock, sentAt);
         options.onNotice?.({ type: "voted", node: node.label, vote, durationMs });
@@ -71,7 +72,7 @@ function errorToVote({ code }: NodeError): NodeVote {
 }
 
 /** Sends a request to every node and returns the responses in node order. Rejects with the abort reason if aborted. */
-export async function sendToAll<T>(
+export async function sendToAllNodes<T>(
   quorum: Quorum,
   options: RunOptions,
   request: (node: QuorumNode, options: RunOptions) => Promise<T>,
@@ -81,7 +82,7 @@ export async function sendToAll<T>(
   readonly values: readonly T[];
   readonly errors: readonly NodeError[];
 }> {
-  const { send } = createRound(quorum, options);
+  const { send } = createRequestRound(quorum, options);
   const replies = await Promise.all(
     quorum.nodes.map((node) => send(node, (nodeOptions) => request(node, nodeOptions), toVote)),
   );

@@ -4,7 +4,7 @@ import { parseLockName } from "../lock-names-and-keys.ts";
 import type { RunOptions } from "../store/store.ts";
 import { noMajorityError } from "./node-errors.ts";
 import type { Quorum } from "./quorum.ts";
-import { createRound, type SendToNode } from "./request-round.ts";
+import { createRequestRound, type SendToNode } from "./request-round.ts";
 
 interface ScanPosition {
   readonly index: number;
@@ -21,7 +21,7 @@ interface ScanPosition {
  *
  * @throws HoldfastError `unavailable` if too few nodes respond.
  */
-export async function scan(
+export async function scanQuorumKeys(
   quorum: Quorum,
   cursor: string,
   pattern: string,
@@ -29,7 +29,7 @@ export async function scan(
   options: RunOptions,
 ): Promise<[string, ...string[]]> {
   const { majority, nodes } = quorum;
-  const { send } = createRound(quorum, options);
+  const { send } = createRequestRound(quorum, options);
   const { index, silent, nodeCursor } = decodeCursor(cursor);
   const node = nodes[index];
   if (!node) return ["0"];
@@ -42,13 +42,13 @@ export async function scan(
     return [encodeCursor({ index: index + 1, silent: silent + 1, nodeCursor: "0" })];
   }
   const [nextCursor = "0", ...foundKeys] = page.value;
-  const keys = await omitListedKeys(send, nodes.slice(0, index), [...new Set(foundKeys)]);
+  const keys = await omitAlreadyListedKeys(send, nodes.slice(0, index), [...new Set(foundKeys)]);
   if (nextCursor !== "0") return [encodeCursor({ index, silent, nodeCursor: nextCursor }), ...keys];
   const isLastNode = index + 1 - silent > nodes.length - majority;
   return [isLastNode ? "0" : encodeCursor({ index: index + 1, silent, nodeCursor: "0" }), ...keys];
 }
 
-async function omitListedKeys(
+async function omitAlreadyListedKeys(
   send: SendToNode,
   earlierNodes: Quorum["nodes"],
   keys: readonly string[],
@@ -73,6 +73,10 @@ function encodeCursor({ index, silent, nodeCursor }: ScanPosition): string {
 }
 
 function decodeCursor(cursor: string): ScanPosition {
-  const [positionDigits = "0", nodeCursor = "0"] = cursor.split(/\.(.*)/);
-  return { index: Math.floor(Number(positionDigits) / 10), silent: Number(positionDigits) % 10, nodeCursor };
+  const [encodedNodePosition = "0", nodeCursor = "0"] = cursor.split(/\.(.*)/);
+  return {
+    index: Math.floor(Number(encodedNodePosition) / 10),
+    silent: Number(encodedNodePosition) % 10,
+    nodeCursor,
+  };
 }

@@ -20,10 +20,10 @@ export async function emulateScript(
   options: RunOptions,
 ): Promise<Reply> {
   // The lock keys may be followed by cancellation keys.
-  const recordKeys = keys.filter((key, i) => i % KEYS_PER_NAME === 0 && keys[i + 1] === `${key}:queue`);
-  const [firstKey = ""] = recordKeys;
+  const lockRecordKeys = keys.filter((key, i) => i % KEYS_PER_NAME === 0 && keys[i + 1] === `${key}:queue`);
+  const [firstKey = ""] = lockRecordKeys;
   const namespace = firstKey.slice(0, firstKey.indexOf(":{"));
-  const names = recordKeys.map((key) => parseLockName(namespace, key));
+  const names = lockRecordKeys.map((key) => parseLockName(namespace, key));
   const [name = ""] = names;
   const commands = quorumCommands(quorum, store, namespace, undefined);
   const argAt = (i: number) => args[i] ?? "";
@@ -31,14 +31,14 @@ export async function emulateScript(
   switch (scriptName) {
     case "acquire": {
       const { claim, terms } = decodeQueueEntry(argAt(2));
-      const target = { ...mutex(name), kind: argAt(0) as Target["kind"] };
+      const lockTarget = { ...mutex(name), kind: argAt(0) as Target["kind"] };
       const acquireMode = argAt(3) as Parameters<StoreCommands["acquire"]>[3];
-      const reply = await commands.acquire(target, claim, terms, acquireMode, Number(argAt(4)), options);
+      const reply = await commands.acquire(lockTarget, claim, terms, acquireMode, Number(argAt(4)), options);
       if (reply.status === "granted")
         return ["granted", reply.fence, reply.remainingMs, reply.owner, reply.serverNow];
       if (reply.status === "ended") return ["ended"];
       // The script's reply format can't tell the caller that votes may have been left behind, so withdraw them here.
-      if (reply.unsettled) await commands.takeBack([target], claim, terms, options);
+      if (reply.unsettled) await commands.takeBack([lockTarget], claim, terms, options);
       return ["held", reply.freeInMs, reply.heldForMs, 0, reply.serverNow];
     }
     case "acquire-all": {
@@ -75,12 +75,12 @@ export async function emulateScript(
     case "inspect": {
       const inspection = await commands.inspect(name, Number(argAt(0)), options);
       const { kind, capacity, used, fence, serverNow, closedUntil, waiting, holders } = inspection;
-      const holderRows = holders.flatMap(({ hash, expiry, fence, weight, mode, metadata }) => [
+      const holderReplyFields = holders.flatMap(({ hash, expiry, fence, weight, mode, metadata }) => [
         ...[hash, expiry, fence, weight, mode],
         metadata === undefined ? "-" : JSON.stringify(metadata),
         0,
       ]);
-      return [kind, capacity, used, fence, serverNow, closedUntil, waiting, holderRows, []];
+      return [kind, capacity, used, fence, serverNow, closedUntil, waiting, holderReplyFields, []];
     }
     default:
       throw invalid(
@@ -89,8 +89,12 @@ export async function emulateScript(
   }
 }
 
-function decodeQueueEntry(entry: string): { claim: { attempt: string; owner: string }; terms: AttemptTerms } {
-  const [attempt = "", owner = "", ttlMs, , , lockDelayMs, , , , , metadataJson = "-"] = entry.split(" ");
+function decodeQueueEntry(queueEntry: string): {
+  claim: { attempt: string; owner: string };
+  terms: AttemptTerms;
+} {
+  const [attempt = "", owner = "", ttlMs, , , lockDelayMs, , , , , metadataJson = "-"] =
+    queueEntry.split(" ");
   const metadata = decodeMetadata(metadataJson) === undefined ? "" : metadataJson;
   const terms = { ...UNQUEUED_TERMS, ttlMs: Number(ttlMs), lockDelayMs: Number(lockDelayMs), metadata };
   return { claim: { attempt, owner }, terms };

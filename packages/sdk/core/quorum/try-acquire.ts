@@ -11,7 +11,7 @@ import { proposeFence } from "./vote.ts";
  * all nodes concurrently, in case that node missed a release and would keep voting no.
  */
 const MAX_FIRST_NODE_TRIES = 3;
-const LONG_HOLD_ROUND_TRIPS = 5;
+const LONG_HOLD_MIN_ROUND_TRIPS = 5;
 /**
  * How many waiting attempts to remember. A process usually has fewer than this. If it has more, the oldest attempt is
  * forgotten, and that attempt's next try contacts all nodes.
@@ -27,19 +27,25 @@ export async function tryToAcquire(
   options: RunOptions,
 ): Promise<Exclude<AcquireAllReply, { status: "apart" }>> {
   const { waiting: historyByAttempt } = client;
-  const history = historyByAttempt.get(attempt) ?? { first: undefined, left: 0, splitVotes: 0 };
-  const firstNode = names.length === 1 && history.left-- > 0 ? history.first : undefined;
+  const attemptHistory = historyByAttempt.get(attempt) ?? { first: undefined, left: 0, splitVotes: 0 };
+  const firstNode = names.length === 1 && attemptHistory.left-- > 0 ? attemptHistory.first : undefined;
   // Each try has its own owner. Otherwise, withdrawing a failed try's votes could remove the next try's votes. A lease
   // belongs to the try that won it.
   const claim = { attempt, owner: `${owner}.${client.nextTryName()}` };
-  const candidate = { names, claim, terms, fence: proposeFence(client) };
-  const outcome = await acquireMajority(client, candidate, firstNode, 1 + history.splitVotes, options);
+  const acquireTry = { names, claim, terms, fence: proposeFence(client) };
+  const outcome = await acquireMajority(
+    client,
+    acquireTry,
+    firstNode,
+    1 + attemptHistory.splitVotes,
+    options,
+  );
   if (outcome.status !== "held") {
     historyByAttempt.delete(attempt);
     return outcome;
   }
   const { rejectedBy, ...busyReply } = outcome;
-  const splitVotes = rejectedBy ? 0 : history.splitVotes + 1;
+  const splitVotes = rejectedBy ? 0 : attemptHistory.splitVotes + 1;
   if (!rejectedBy || rejectedBy !== firstNode) {
     const nextFirstNode = isLockHeldLong(client, busyReply.heldForMs) ? rejectedBy : undefined;
     historyByAttempt.delete(attempt);
@@ -47,10 +53,10 @@ export async function tryToAcquire(
     const [oldestAttempt = ""] = historyByAttempt.keys();
     if (historyByAttempt.size > MAX_WAITING_ATTEMPTS) historyByAttempt.delete(oldestAttempt);
   }
-  return { ...busyReply, retryInMs: retryInMs(client, busyReply, splitVotes) };
+  return { ...busyReply, retryInMs: chooseRetryDelayMs(client, busyReply, splitVotes) };
 }
 
-export function toAttemptClaim({ attempt, owner }: Claim): Claim {
+export function stripTrySuffix({ attempt, owner }: Claim): Claim {
   return { attempt, owner: owner.slice(0, owner.lastIndexOf(".")) };
 }
 
@@ -61,7 +67,7 @@ export function toAttemptClaim({ attempt, owner }: Claim): Claim {
  */
 function isLockHeldLong({ nodes, majority }: Quorum, heldForMs: number): boolean {
   const roundTripTimes = nodes.flatMap(({ latencyMs }) => latencyMs ?? []).sort((a, b) => a - b);
-  return heldForMs >= LONG_HOLD_ROUND_TRIPS * (roundTripTimes[majority - 1] ?? 0);
+  return heldForMs >= LONG_HOLD_MIN_ROUND_TRIPS * (roundTripTimes[majority - 1] ?? 0);
 }
 
 const MIN_RETRY_DELAY_MS = 20;
@@ -73,14 +79,14 @@ const MAX_JITTER_RANGE_MS = 1000;
  * consecutive splits and with how long the lock has been held. If the lock will be free on a majority of nodes before
  * that delay is up, the retry comes shortly after it's free.
  */
-function retryInMs(
+function chooseRetryDelayMs(
   { clock }: Quorum,
   { freeInMs, heldForMs }: { readonly freeInMs: number; readonly heldForMs: number },
-  splitVotes: number,
+  splitVoteCount: number,
 ): number {
-  const jitterRangeMs = Math.min(MIN_JITTER_RANGE_MS * 2 ** splitVotes, MAX_JITTER_RANGE_MS);
-  const holdScaledRangeMs = Math.min(Math.max(heldForMs / 2, jitterRangeMs), MAX_JITTER_RANGE_MS);
-  const delayMs = Math.max(holdScaledRangeMs * randomFraction(clock), MIN_RETRY_DELAY_MS);
+  const jitterRangeMs = Math.min(MIN_JITTER_RANGE_MS * 2 ** splitVoteCount, MAX_JITTER_RANGE_MS);
+  const scaledJitterRangeMs = Math.min(Math.max(heldForMs / 2, jitterRangeMs), MAX_JITTER_RANGE_MS);
+  const delayMs = Math.max(scaledJitterRangeMs * randomFraction(clock), MIN_RETRY_DELAY_MS);
   const afterExpiryDelayMs =
     freeInMs + MIN_RETRY_DELAY_MS + (jitterRangeMs - MIN_RETRY_DELAY_MS) * randomFraction(clock);
   return Math.ceil(Math.min(delayMs, afterExpiryDelayMs));

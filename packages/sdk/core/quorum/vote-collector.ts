@@ -4,8 +4,14 @@ import type { RunOptions } from "../store/store.ts";
 import { checkDistinctNodes } from "./node-errors.ts";
 import { PendingRequests } from "./pending-requests.ts";
 import type { QuorumClient, QuorumNode } from "./quorum.ts";
-import { createRound, type RequestRound } from "./request-round.ts";
-import { raiseFences, requestVote, type Vote, type VoteCandidate, type VoteResult } from "./vote.ts";
+import { createRequestRound, type RequestRound } from "./request-round.ts";
+import {
+  type QuorumAcquireTry,
+  raiseFencingTokens,
+  requestVote,
+  type Vote,
+  type VoteResult,
+} from "./vote.ts";
 
 export type Voter = Extract<Vote, { vote: "yes" }> & { readonly node: QuorumNode };
 
@@ -19,32 +25,32 @@ const SLOW_NODE_WAIT_FACTOR = 3;
 const LOSING_TRY_WAIT_FRACTION = 0.25;
 
 /** Tracks one try's requests to all nodes and their responses. No step waits for a node it doesn't need. */
-export class Ballot {
+export class VoteCollector {
   readonly votes: Map<QuorumNode, VoteResult> = new Map();
   /** Whether a voter has recorded the lease's fencing tokens. */
-  readonly #fencesRecorded = new Map<QuorumNode, boolean>();
+  readonly #hasRecordedFencesByNode = new Map<QuorumNode, boolean>();
   readonly #voteRequests = new Map<QuorumNode, Promise<VoteResult>>();
   readonly #client: QuorumClient;
-  readonly #candidate: VoteCandidate;
+  readonly #acquireTry: QuorumAcquireTry;
   readonly #slowNodeWaitFactor: number;
-  readonly #round: RequestRound;
+  readonly #requestRound: RequestRound;
   readonly #pendingRequests: PendingRequests;
   readonly #startedAt: Instant;
   /** When to give up on missing votes, in milliseconds since the start. */
-  #voteDeadlineMs = Number.POSITIVE_INFINITY;
+  #voteTimeLimitMs = Number.POSITIVE_INFINITY;
   #hasVoteTimedOut = false;
 
   /** @param slowNodeWaitFactor - Multiplier for the time spent waiting for slow nodes. */
   constructor(
     client: QuorumClient,
-    candidate: VoteCandidate,
+    acquireTry: QuorumAcquireTry,
     slowNodeWaitFactor: number,
     options: RunOptions,
   ) {
     this.#client = client;
-    this.#candidate = candidate;
+    this.#acquireTry = acquireTry;
     this.#slowNodeWaitFactor = slowNodeWaitFactor;
-    this.#round = createRound(client, options);
+    this.#requestRound = createRequestRound(client, options);
     this.#pendingRequests = new PendingRequests(client, options.signal);
     this.#startedAt = instant(client.clock);
   }
@@ -52,10 +58,12 @@ export class Ballot {
   request(node: QuorumNode): Promise<VoteResult> {
     const existingRequest = this.#voteRequests.get(node);
     if (existingRequest) return existingRequest;
-    const request = requestVote(this.#client, this.#round.send, node, this.#candidate).then((vote) => {
-      this.votes.set(node, vote);
-      return vote;
-    });
+    const request = requestVote(this.#client, this.#requestRound.send, node, this.#acquireTry).then(
+      (vote) => {
+        this.votes.set(node, vote);
+        return vote;
+      },
+    );
     this.#voteRequests.set(node, request);
     return request;
   }
@@ -63,14 +71,14 @@ export class Ballot {
   /** Requests all votes. Returns the voters once they form a majority, or `undefined` if they can't. */
   async collectVotes(): Promise<Voter[] | undefined> {
     const { majority, nodes } = this.#client;
-    this.#round.signal?.throwIfAborted();
+    this.#requestRound.signal?.throwIfAborted();
     for (const node of nodes) this.#pendingRequests.add(this.request(node));
     do {
       const voters = this.#getVoters();
       // If the voters belong to an earlier try, that try's lease already has fencing tokens. Wait for every node's
       // response to find out what they are.
       const hasNeededReplies =
-        voters[0]?.owner === this.#candidate.claim.owner || this.votes.size === nodes.length;
+        voters[0]?.owner === this.#acquireTry.claim.owner || this.votes.size === nodes.length;
       if (voters.length >= majority && hasNeededReplies) return voters;
     } while (await this.#waitForReply());
     return undefined;
@@ -81,9 +89,9 @@ export class Ballot {
    * them once they form a majority, or `undefined` if they can't.
    */
   async recordFences(fences: readonly number[]): Promise<Voter[] | undefined> {
-    for (const node of this.#client.nodes) this.#pendingRequests.add(this.#writeBackFences(node, fences));
+    for (const node of this.#client.nodes) this.#pendingRequests.add(this.#writeFencesToNode(node, fences));
     do {
-      const confirmedVoters = this.#getVoters().filter(({ node }) => this.#fencesRecorded.get(node));
+      const confirmedVoters = this.#getVoters().filter(({ node }) => this.#hasRecordedFencesByNode.get(node));
       if (confirmedVoters.length >= this.#client.majority) return confirmedVoters;
     } while (await this.#waitForReply());
     return undefined;
@@ -91,7 +99,7 @@ export class Ballot {
 
   /** Stops retrying failed requests. */
   close(): void {
-    this.#round.markDecided();
+    this.#requestRound.markDecided();
   }
 
   /** How long to allow a slow but healthy node to respond to a follow-up request. */
@@ -99,21 +107,24 @@ export class Ballot {
     return SLOW_NODE_WAIT_FACTOR * Math.max(this.#elapsedMs(), MIN_SLOW_NODE_WAIT_MS);
   }
 
-  async #writeBackFences(node: QuorumNode, fences: readonly number[]): Promise<void> {
+  async #writeFencesToNode(node: QuorumNode, fences: readonly number[]): Promise<void> {
     const vote = await this.request(node);
     if (vote.vote !== "yes") return;
     const fenceDifferences = vote.fences.map((fence, i) => fence - (fences[i] ?? 0));
     if (!this.#client.writeBack || fenceDifferences.every((difference) => difference === 0)) {
-      this.#fencesRecorded.set(node, true);
+      this.#hasRecordedFencesByNode.set(node, true);
     } else if (fenceDifferences.some((difference) => difference > 0)) {
       // This vote arrived after the tokens were chosen and has a greater one. Other leases may have been granted in the
       // meantime, so don't count this node.
-      this.#fencesRecorded.set(node, false);
+      this.#hasRecordedFencesByNode.set(node, false);
     } else {
-      const votedCandidate = { ...this.#candidate, claim: { ...this.#candidate.claim, owner: vote.owner } };
-      this.#fencesRecorded.set(
+      const votedAcquireTry = {
+        ...this.#acquireTry,
+        claim: { ...this.#acquireTry.claim, owner: vote.owner },
+      };
+      this.#hasRecordedFencesByNode.set(
         node,
-        await raiseFences(this.#client, this.#round.send, node, votedCandidate, fences),
+        await raiseFencingTokens(this.#client, this.#requestRound.send, node, votedAcquireTry, fences),
       );
     }
   }
@@ -126,7 +137,7 @@ export class Ballot {
     const majorityVoters = groupBy(yesVoters, ({ owner }) => owner).find(
       ({ length }) => length >= this.#client.majority,
     );
-    return majorityVoters ?? yesVoters.filter(({ owner }) => owner === this.#candidate.claim.owner);
+    return majorityVoters ?? yesVoters.filter(({ owner }) => owner === this.#acquireTry.claim.owner);
   }
 
   /**
@@ -135,17 +146,19 @@ export class Ballot {
    */
   async #waitForReply(): Promise<boolean> {
     if (this.#pendingRequests.count === 0) return false;
-    if (this.#hasVoteTimedOut) return this.#canWin() && this.#pendingRequests.next();
+    if (this.#hasVoteTimedOut) return this.#canWinMajority() && this.#pendingRequests.next();
     const voteWaitMs = this.#voteWaitMs();
     if (voteWaitMs === 0) return false;
-    this.#voteDeadlineMs = Math.min(this.#voteDeadlineMs, this.#elapsedMs() + voteWaitMs);
-    this.#hasVoteTimedOut = !(await this.#pendingRequests.next(this.#voteDeadlineMs - this.#elapsedMs()));
+    this.#voteTimeLimitMs = Math.min(this.#voteTimeLimitMs, this.#elapsedMs() + voteWaitMs);
+    this.#hasVoteTimedOut = !(await this.#pendingRequests.next(this.#voteTimeLimitMs - this.#elapsedMs()));
     return true;
   }
 
-  #canWin(): boolean {
+  #canWinMajority(): boolean {
     const { majority, nodes } = this.#client;
-    const usableVoters = this.#getVoters().filter(({ node }) => this.#fencesRecorded.get(node) !== false);
+    const usableVoters = this.#getVoters().filter(
+      ({ node }) => this.#hasRecordedFencesByNode.get(node) !== false,
+    );
     const missingVoteCount = this.#hasVoteTimedOut ? 0 : nodes.length - this.votes.size;
     return usableVoters.length + missingVoteCount >= majority;
   }
@@ -154,7 +167,7 @@ export class Ballot {
     const { majority, nodes } = this.#client;
     const votes = [...this.votes.values()].map(({ vote }) => vote);
     const hasRejection = votes.includes("no");
-    if (!this.#canWin()) {
+    if (!this.#canWinMajority()) {
       // This try has lost. After a "no" or "ended" vote, wait briefly for the remaining responses, because every node
       // that hasn't responded must be sent a withdrawal. With no such vote, errors caused the loss, so report them
       // immediately.
@@ -163,13 +176,13 @@ export class Ballot {
     if (!hasRejection || votes.length < majority) return Number.POSITIVE_INFINITY;
     // A node voted no, so another client probably holds the lock. Limit the wait, because the votes that this try has
     // collected block other clients.
-    const pendingLatencies = nodes.map((node) => (this.votes.has(node) ? 0 : (node.latencyMs ?? 0)));
+    const pendingNodeLatencies = nodes.map((node) => (this.votes.has(node) ? 0 : (node.latencyMs ?? 0)));
     return (
       this.#slowNodeWaitFactor *
       Math.max(
         SLOW_NODE_WAIT_FACTOR * this.#elapsedMs(),
         MIN_SLOW_NODE_WAIT_MS,
-        2 * Math.max(...pendingLatencies),
+        2 * Math.max(...pendingNodeLatencies),
       )
     );
   }

@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { HoldfastError } from "../errors.ts";
-import { type CountingClock, countingClock } from "../test-clock.ts";
+import { createTimerCountingClock, type TimerCountingClock } from "../test-clock.ts";
 import { batchRequests } from "./batch-commands.ts";
 import type { SendOutcome } from "./command-replies.ts";
 
-let clock: CountingClock;
+let clock: TimerCountingClock;
 beforeEach(() => {
   vi.useFakeTimers();
-  clock = countingClock();
+  clock = createTimerCountingClock();
 });
 afterEach(() => {
   expect(clock.pending, "timers left behind").toBe(0);

@@ -57,7 +57,7 @@ export function batchRequests(clock: Clock, send: SendCommands): SendCommands {
   function sendQueuedCalls(): void {
     clock.clearTimeout(flushTimer);
     queuedCalls = queuedCalls.filter(isCallActive);
-    const calls = queuedCalls.splice(0, batchSize(queuedCalls));
+    const calls = queuedCalls.splice(0, nextBatchSize(queuedCalls));
     if (queuedCalls.length > 0) flushTimer = backgroundTimer(clock, sendQueuedCalls, MAX_QUEUE_WAIT_MS);
     void sendBatch(sendRequest, calls);
   }
@@ -76,12 +76,13 @@ function isCallActive({ signal }: QueuedCall): boolean {
   return !signal().aborted;
 }
 
-function batchSize(calls: readonly QueuedCall[]): number {
+function nextBatchSize(calls: readonly QueuedCall[]): number {
   let batchBytes = 0;
-  for (const [i, call] of calls.entries()) {
-    batchBytes += call.bytes;
+  for (const [i, queuedCall] of calls.entries()) {
+    batchBytes += queuedCall.bytes;
     // Don't batch a script that waits for replicas, because it would delay the other calls.
-    const fitsInBatch = i < MAX_BATCH_COMMANDS && batchBytes <= MAX_BATCH_BYTES && call.commands.length === 1;
+    const fitsInBatch =
+      i < MAX_BATCH_COMMANDS && batchBytes <= MAX_BATCH_BYTES && queuedCall.commands.length === 1;
     if (!fitsInBatch) return Math.max(i, 1);
   }
   return calls.length;
@@ -100,7 +101,7 @@ async function sendBatch(sendRequest: SendCommands, calls: readonly QueuedCall[]
   if (!secondCall)
     return sendRequest(firstCall.commands, firstCall.signal).then(firstCall.resolve, firstCall.reject);
   try {
-    const commands = calls.flatMap((call) => call.commands);
+    const commands = calls.flatMap((queuedCall) => queuedCall.commands);
     const outcomes = await sendRequest(commands, createBatchSignal(calls));
     if (!mayBeSingleCommandError(outcomes)) {
       for (const [i, { resolve }] of calls.entries()) resolve([outcomes[i] ?? (outcomes[0] as SendOutcome)]);
@@ -113,7 +114,7 @@ async function sendBatch(sendRequest: SendCommands, calls: readonly QueuedCall[]
     }
   }
   const activeCalls = calls.filter(isCallActive);
-  for (const call of activeCalls) notify(call.onResend, undefined);
+  for (const queuedCall of activeCalls) notify(queuedCall.onResend, undefined);
   const midpoint = Math.ceil(activeCalls.length / 2);
   await Promise.all([
     sendBatch(sendRequest, activeCalls.slice(0, midpoint)),

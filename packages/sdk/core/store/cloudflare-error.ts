@@ -2,20 +2,23 @@
 const ERROR_CODE_PATTERN = /error[ _-]code\W{1,4}(1\d{3})\b/i;
 
 /** The fix for error 1042 if the caller accepts a `fetch` option. */
-const SAME_ZONE_FETCH_FIX = "use a service binding or the global_fetch_strictly_public compatibility flag";
+const SAME_ZONE_FETCH_ADVICE = "use a service binding or the global_fetch_strictly_public compatibility flag";
 
 /**
  * Describes a response that Cloudflare generated instead of the server, or returns "" for any other response. Only the
  * code is quoted, because an error page may echo the request.
  *
- * @param sameZoneFix - How to allow a `fetch` between two Workers in one zone. Only deployed Workers get that error.
+ * @param sameZoneAdvice - How to allow a `fetch` between two Workers in one zone. Only deployed Workers get that error.
  */
-export function describeCloudflareError(body: string, sameZoneFix: string = SAME_ZONE_FETCH_FIX): string {
+export function describeCloudflareError(
+  body: string,
+  sameZoneAdvice: string = SAME_ZONE_FETCH_ADVICE,
+): string {
   const code = ERROR_CODE_PATTERN.exec(body)?.[1];
   if (!code) return "";
   const advice =
     code === "1042"
-      ? ` (to fetch a Worker in the same zone, ${sameZoneFix}; also check that the target Worker is deployed)`
+      ? ` (to fetch a Worker in the same zone, ${sameZoneAdvice}; also check that the target Worker is deployed)`
       : "";
   return `Cloudflare error ${code}${advice}`;
 }

@@ -15,10 +15,13 @@ export function isQueuedReply(reply: object | undefined): boolean {
 export type ReplyPair = readonly [reply: CommandReply, nextCommand?: CommandReply | undefined];
 
 /** Returns the follow-up command to send on the same connection, given the attempt's time limit. */
-export type NextCommand = (limitMs: number) => readonly string[];
+export type BuildFollowUpCommand = (limitMs: number) => readonly string[];
 
 /** Sends a command, immediately followed by `nextCommand`. Rejects if there's no response. */
-export type SendCommand = (command: readonly string[], nextCommand?: NextCommand) => Promise<ReplyPair>;
+export type SendCommand = (
+  command: readonly string[],
+  nextCommand?: BuildFollowUpCommand,
+) => Promise<ReplyPair>;
 
 /** The outcome of a command: the server's reply, or why there wasn't one. */
 export type SendOutcome = CommandReply | TryFailure;

@@ -11,7 +11,7 @@ import { recaptureStack } from "../errors.ts";
 import { perRequest } from "../request-scope.ts";
 import { checkKnown, checkMs } from "../validate-arguments.ts";
 import { batchRequests } from "./batch-commands.ts";
-import type { CommandReply, NextCommand, SendCommands, SendOutcome } from "./command-replies.ts";
+import type { BuildFollowUpCommand, CommandReply, SendCommands, SendOutcome } from "./command-replies.ts";
 import { type AcksOptions, parseAcks, type ReplicaAcks } from "./replica-acks.ts";
 import { withTimeLimit } from "./request-timeout.ts";
 import { type TryOutcome, withRetries } from "./retry.ts";
@@ -75,7 +75,7 @@ export function createStore(transport: Transport, options: StoreTiming = {}): St
 
 export function storeFromTransport(
   transport: Transport,
-  { clock, retry, timeoutMs, acks }: ParsedTiming,
+  { clock, retry, timeoutMs, acks }: ParsedStoreTiming,
 ): Store {
   const { listen, traits = {} } = transport;
   const subscribe = listen && createSubscribe(clock, timeoutMs, listen);
@@ -83,7 +83,7 @@ export function storeFromTransport(
    * In a Worker, each incoming request gets its own batching and loader state, because one request can't await
    * another's I/O.
    */
-  const requestState = perRequest(() => ({
+  const getPerRequestState = perRequest(() => ({
     send: transport.opensConnections ? batchRequests(clock, transport.send) : transport.send,
     pendingLoads: new Map(),
   }));
@@ -92,8 +92,8 @@ export function storeFromTransport(
     command: readonly string[],
     options: RunOptions,
     startedAt: Instant,
-    nextCommand?: NextCommand,
-    send: SendCommands = requestState().send,
+    nextCommand?: BuildFollowUpCommand,
+    send: SendCommands = getPerRequestState().send,
   ) => {
     const onResend = () => {
       options.onRetry?.({ attempt: 1, delayMs: 0, reason: "status" });
@@ -116,7 +116,7 @@ export function storeFromTransport(
       clock,
       retry,
       timeoutMs,
-      nextCommand ? withTimeForReplicas(options) : options,
+      nextCommand ? addReplicaWaitTime(options) : options,
       tryOnce,
       startedAt,
     );
@@ -127,7 +127,7 @@ export function storeFromTransport(
     request: sendWithRetries,
     traits,
     acks,
-    pendingLoads: () => requestState().pendingLoads,
+    pendingLoads: () => getPerRequestState().pendingLoads,
   };
   return {
     run: (script, keys, args, options = {}) => runScript(scriptServer, script, keys, args, options),
@@ -152,7 +152,7 @@ function appendHostToFailure<T>(outcome: TryOutcome<T>, host: string | undefined
  * Makes each attempt's timeout at least `requestTimeoutMs(budgetMs)`, the standard timeout for the request's budget.
  * The attempt needs the extra time because it also waits for replicas.
  */
-function withTimeForReplicas(options: RunOptions): RunOptions {
+function addReplicaWaitTime(options: RunOptions): RunOptions {
   const { budgetMs = 0, attemptMs: requestedAttemptMs = Number.POSITIVE_INFINITY } = options;
   return { ...options, attemptMs: Math.max(requestedAttemptMs, requestTimeoutMs(budgetMs)) };
 }
@@ -188,7 +188,7 @@ export interface StoreTiming {
   readonly clock?: Clock;
 }
 
-export interface ParsedTiming {
+export interface ParsedStoreTiming {
   readonly timeoutMs: number;
   readonly retry: Required<RetryPolicy>;
   readonly acks: ReplicaAcks | undefined;
@@ -200,14 +200,18 @@ export interface ParsedTiming {
  *
  * @throws HoldfastError `invalid-argument` for an invalid option.
  */
-export function parseStoreTiming(apiName: string, options: StoreTiming): ParsedTiming {
+export function parseStoreTiming(apiName: string, options: StoreTiming): ParsedStoreTiming {
   return parseTiming(apiName, options, parseAcks);
 }
 
 const KNOWN_OPTIONS = ["timeoutMs", "retry", "acks", "clock"];
 
-/** `acksOf` parses the `acks` option. */
-export function parseTiming(apiName: string, options: StoreTiming, acksOf: typeof parseAcks): ParsedTiming {
+/** `parseAcksOption` parses the `acks` option. */
+export function parseTiming(
+  apiName: string,
+  options: StoreTiming,
+  parseAcksOption: typeof parseAcks,
+): ParsedStoreTiming {
   const {
     timeoutMs = 5000,
     retry,
@@ -216,5 +220,5 @@ export function parseTiming(apiName: string, options: StoreTiming, acksOf: typeo
   } = checkKnown(options, KNOWN_OPTIONS, `${apiName} option`);
   checkClock(clock);
   checkMs("timeoutMs", timeoutMs, 1, MAX_TIMER_MS);
-  return { timeoutMs, retry: parseRetryPolicy(retry), acks: acksOf(acks, timeoutMs), clock };
+  return { timeoutMs, retry: parseRetryPolicy(retry), acks: parseAcksOption(acks, timeoutMs), clock };
 }

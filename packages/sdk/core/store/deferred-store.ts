@@ -7,7 +7,7 @@ export type EndpointStore = Store & Required<Pick<Store, "subscribe" | "scan">>;
  * builds import modules without secrets, and apps may load environment variables after their imports. If
  * `createEndpointStore` throws, the call rejects with that error and the next call tries again.
  */
-export function deferredStore(createEndpointStore: () => EndpointStore): Store {
+export function createLazyStore(createEndpointStore: () => EndpointStore): Store {
   let cachedStore: EndpointStore | undefined;
   const getStore = () => {
     cachedStore ??= createEndpointStore();

@@ -1,9 +1,9 @@
 import { type Clock, elapsedMs, type Instant, systemClock } from "../clock.ts";
-import type { CommandReply as AnyReply, NextCommand } from "./command-replies.ts";
+import type { CommandReply as AnyReply, BuildFollowUpCommand } from "./command-replies.ts";
 import { type AcksOptions, parseAcks, type ReplicaAcks } from "./replica-acks.ts";
 import { withTimeLimit } from "./request-timeout.ts";
 import type { TryFailure as Failure } from "./retry.ts";
-import { runScript, type ScriptServer } from "./script-runner.ts";
+import { runScript, type ScriptRunnerContext } from "./script-runner.ts";
 import { findRetryReason } from "./server-error.ts";
 import type { Reply, RunOptions, Script, Subscribe } from "./store.ts";
 
@@ -55,7 +55,10 @@ export type TryOutcome<T> = { readonly answer: T } | TryFailure<T>;
 export type CommandReply = AnyReply & { readonly behind?: CommandReply | undefined };
 
 /** @deprecated Use `createStore` from `holdfast/store`. */
-export type SendCommand = (command: readonly string[], behind?: NextCommand) => Promise<CommandReply>;
+export type SendCommand = (
+  command: readonly string[],
+  behind?: BuildFollowUpCommand,
+) => Promise<CommandReply>;
 
 /** @deprecated Use `createStore` from `holdfast/store`. */
 export type ScriptRunner = (
@@ -71,11 +74,11 @@ export function createScriptRunner(acks?: Required<AcksOptions>): ScriptRunner {
   const scriptServer = {
     clock: systemClock,
     traits: {},
-    acks: acks && toAcks(acks),
+    acks: acks && toReplicaAcks(acks),
     pendingLoads: () => new Map(),
   };
   return (send, script, keys, args, options = {}) => {
-    const request: ScriptServer["request"] = async (command, _options, _startedAt, nextCommand) => {
+    const request: ScriptRunnerContext["request"] = async (command, _options, _startedAt, nextCommand) => {
       const reply = await send(command, nextCommand);
       return [reply, reply.behind];
     };
@@ -94,7 +97,7 @@ export function unproven<S extends Subscribe | undefined>(
   acks: Required<AcksOptions> | undefined,
   subscribe: S,
 ): S {
-  return acks && subscribe ? (toAcks(acks).unproven(subscribe) as S) : subscribe;
+  return acks && subscribe ? (toReplicaAcks(acks).unproven(subscribe) as S) : subscribe;
 }
 
 /** @deprecated Use `createStore` from `holdfast/store`, which retries while a server is busy. */
@@ -116,7 +119,7 @@ export async function within<T>(
   return "answer" in outcome ? outcome.answer : { text: "", ...outcome };
 }
 
-function toAcks(options: Required<AcksOptions>): ReplicaAcks {
+function toReplicaAcks(options: Required<AcksOptions>): ReplicaAcks {
   return "begin" in options
     ? (options as ReplicaAcks)
     : (parseAcks(options, Number.POSITIVE_INFINITY) as ReplicaAcks);

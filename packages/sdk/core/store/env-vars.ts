@@ -1,5 +1,5 @@
 import { invalid } from "../errors.ts";
-import { isNamespace, NAMESPACE_RULE } from "../lock-names-and-keys.ts";
+import { isNamespace, NAMESPACE_FORMAT_TEXT } from "../lock-names-and-keys.ts";
 import { readVariable, variableNames } from "../platform-and-env.ts";
 
 // Resolves the database and namespace from environment variables. The SDK, CLI, and service share this code because
@@ -11,7 +11,7 @@ export interface Credentials {
   readonly token: string;
 }
 
-export interface FoundCredentials extends Credentials {
+export interface EnvCredentials extends Credentials {
   readonly names: Credentials;
 }
 
@@ -30,16 +30,16 @@ const UPSTASH_SHORT_NAMED_VARIABLES: Credentials = { url: "UPSTASH_REDIS_URL", t
  * @throws HoldfastError `invalid-argument` if a pair is incomplete, multiple prefixed databases exist, or a database
  * found through a fallback differs from `HOLDFAST_REDIS_URL`.
  */
-export function findDatabase(variables: object): FoundCredentials | undefined {
-  const upstashCredentials = readCredentialPair(variables, UPSTASH_VARIABLES);
+export function findDatabase(env: object): EnvCredentials | undefined {
+  const upstashCredentials = readCredentialPair(env, UPSTASH_VARIABLES);
   if (upstashCredentials) return upstashCredentials;
   const fallbackCredentials =
-    readCredentialPair(variables, VERCEL_VARIABLES) ??
-    findPrefixedCredentials(variables) ??
-    findShortNamedCredentials(variables);
+    readCredentialPair(env, VERCEL_VARIABLES) ??
+    findPrefixedCredentials(env) ??
+    findShortNamedCredentials(env);
   // The CLI prefers `HOLDFAST_REDIS_URL` over these fallbacks, so both must point to the same database. Comparing hosts
   // works because Upstash serves TCP and REST from the same host.
-  const tcpUrl = readVariable(variables, "HOLDFAST_REDIS_URL");
+  const tcpUrl = readVariable(env, "HOLDFAST_REDIS_URL");
   if (fallbackCredentials && tcpUrl && hostOf(tcpUrl) !== hostOf(fallbackCredentials.url))
     throw invalid(
       `HOLDFAST_REDIS_URL and ${fallbackCredentials.names.url} point to different hosts, so this app and the CLI wouldn't ` +
@@ -57,8 +57,8 @@ function hostOf(url: string): string | undefined {
 }
 
 /** Vercel prompts for a prefix when a user connects a database to a project. */
-function findPrefixedCredentials(variables: object): FoundCredentials | undefined {
-  const urlVariables = variableNames(variables).filter((name) => name.endsWith(`_${VERCEL_VARIABLES.url}`));
+function findPrefixedCredentials(env: object): EnvCredentials | undefined {
+  const urlVariables = variableNames(env).filter((name) => name.endsWith(`_${VERCEL_VARIABLES.url}`));
   const [url, ...otherUrlVariables] = urlVariables;
   if (url === undefined) return undefined;
   if (otherUrlVariables.length > 0)
@@ -66,13 +66,13 @@ function findPrefixedCredentials(variables: object): FoundCredentials | undefine
       `${urlVariables.sort().join(" and ")} each specify a database. Set ${UPSTASH_VARIABLES.url} and ` +
         `${UPSTASH_VARIABLES.token} to the one Holdfast should use.`,
     );
-  return readCredentialPair(variables, { url, token: url.replace(/URL$/, "TOKEN") });
+  return readCredentialPair(env, { url, token: url.replace(/URL$/, "TOKEN") });
 }
 
 /** Reads `UPSTASH_REDIS_URL` only if it's an HTTP URL with a token, because many apps store a TCP URL there. */
-export function findShortNamedCredentials(variables: object): FoundCredentials | undefined {
-  const url = readVariable(variables, UPSTASH_SHORT_NAMED_VARIABLES.url);
-  const token = readVariable(variables, UPSTASH_SHORT_NAMED_VARIABLES.token);
+export function findShortNamedCredentials(env: object): EnvCredentials | undefined {
+  const url = readVariable(env, UPSTASH_SHORT_NAMED_VARIABLES.url);
+  const token = readVariable(env, UPSTASH_SHORT_NAMED_VARIABLES.token);
   return isHttpUrl(url) && token ? { url, token, names: UPSTASH_SHORT_NAMED_VARIABLES } : undefined;
 }
 
@@ -85,9 +85,9 @@ export function isHttpUrl(text: string): boolean {
  *
  * @throws HoldfastError `invalid-argument` if only one is set.
  */
-export function readCredentialPair(variables: object, names: Credentials): FoundCredentials | undefined {
-  const url = readVariable(variables, names.url);
-  const token = readVariable(variables, names.token);
+export function readCredentialPair(env: object, names: Credentials): EnvCredentials | undefined {
+  const url = readVariable(env, names.url);
+  const token = readVariable(env, names.token);
   if (url && token) return { url, token, names };
   if (!url && !token) return undefined;
   const [presentVariable, missingVariable] = url ? [names.url, names.token] : [names.token, names.url];
@@ -98,14 +98,14 @@ export const NAMESPACE_VARIABLE = "HOLDFAST_NAMESPACE";
 export const DEFAULT_NAMESPACE = "holdfast";
 
 /** Returns the unvalidated namespace variable, or "" if unset. */
-export function readNamespaceVariable(variables: object): string {
+export function readNamespaceVariable(env: object): string {
   // A Worker's `vars` are JSON, so a namespace such as 2027 may arrive as a number.
-  return readVariable(variables, NAMESPACE_VARIABLE, true);
+  return readVariable(env, NAMESPACE_VARIABLE, true);
 }
 
 /** @throws HoldfastError `invalid-argument` if the variable isn't a valid namespace. */
-export function readNamespace(variables: object): string {
-  const namespace = readNamespaceVariable(variables) || DEFAULT_NAMESPACE;
-  if (!isNamespace(namespace)) throw invalid(`${NAMESPACE_VARIABLE} must be ${NAMESPACE_RULE}`);
+export function readNamespace(env: object): string {
+  const namespace = readNamespaceVariable(env) || DEFAULT_NAMESPACE;
+  if (!isNamespace(namespace)) throw invalid(`${NAMESPACE_VARIABLE} must be ${NAMESPACE_FORMAT_TEXT}`);
   return namespace;
 }

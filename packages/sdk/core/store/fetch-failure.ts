@@ -42,7 +42,7 @@ export function networkFailure(error: unknown, sensitiveParts: Sent): TryFailure
   // The code cannot contain a secret, so it is always shown.
   const code = getErrorCode((error as Error | undefined)?.cause);
   const advice =
-    UNREACHABLE_CODE_PATTERN.test(code) && ignoresProxy()
+    UNREACHABLE_CODE_PATTERN.test(code) && isProxyIgnored()
       ? "; with HTTPS_PROXY, Node.js needs NODE_USE_ENV_PROXY=1"
       : "";
   const text = connectionFailedMessage(code, cause, [
@@ -68,12 +68,12 @@ export function connectionFailedMessage(
 }
 
 export function containsSecret(error: unknown, { token, body }: Sent): boolean {
-  const secrets = body.split(/[^\w-]+/).filter(isSecret);
+  const secrets = body.split(/[^\w-]+/).filter(looksLikeSecret);
   if (token.length >= MIN_SECRET_LENGTH) secrets.push(token);
   return containsSecretDeep(error, secrets);
 }
 
-function ignoresProxy(): boolean {
+function isProxyIgnored(): boolean {
   const isVariableSet = (name: string) => readVariable(processEnv(), name) !== "";
   return (
     (isVariableSet("HTTPS_PROXY") || isVariableSet("https_proxy")) && !isVariableSet("NODE_USE_ENV_PROXY")
@@ -106,7 +106,7 @@ export function isNetworkError(error: Error): boolean {
  * Whether the word looks like an owner token or script digest. Any text that quotes a command contains one of these.
  * Lock names aren't secret.
  */
-function isSecret(word: string): boolean {
+function looksLikeSecret(word: string): boolean {
   return word.length === 40 || (word.length === 22 && word !== word.toLowerCase());
 }
 

@@ -26,7 +26,7 @@ export async function exchange(
   options: RunOptions,
 ): Promise<Answer | (TryFailure & { readonly text: string })> {
   const outcome = await withTimeLimit(clock, limitMs, options, (signal) =>
-    fetchText(fetch, url, postRequest(headers, body, signal())),
+    fetchText(fetch, url, buildPostRequest(headers, body, signal())),
   );
   return "retry" in outcome ? { ...outcome, text: outcome.text ?? outcome.retry } : outcome;
 }
@@ -54,25 +54,25 @@ interface PostRequest extends RequestInit {
 }
 
 /** Builds a POST request that bypasses caches and doesn't follow redirects, so only the store can respond. */
-export function postRequest(
+export function buildPostRequest(
   headers: Readonly<Record<string, string>>,
   body: string,
   signal: AbortSignal,
 ): PostRequest {
-  return { method: "POST", headers, body, signal, redirect: "manual", ...noCacheInit() };
+  return { method: "POST", headers, body, signal, redirect: "manual", ...noCacheRequestInit() };
 }
 
-let memoizedCacheInit: { cache?: RequestCache } | undefined;
+let memoizedNoCacheInit: { cache?: RequestCache } | undefined;
 
 /** Turns off the `fetch` cache of frameworks such as Next.js, unless the runtime would reject the option. */
-function noCacheInit(): { cache?: RequestCache } {
+function noCacheRequestInit(): { cache?: RequestCache } {
   // Check only once: in Node, the first access to `Request` is slow.
-  memoizedCacheInit ??= supportsNoStore() ? { cache: "no-store" } : {};
-  return memoizedCacheInit;
+  memoizedNoCacheInit ??= supportsNoStoreCacheMode() ? { cache: "no-store" } : {};
+  return memoizedNoCacheInit;
 }
 
 /** Some workerd versions have `Request.cache` but throw for "no-store", so the property alone proves nothing. */
-function supportsNoStore(): boolean {
+function supportsNoStoreCacheMode(): boolean {
   try {
     return "cache" in Request.prototype && !!new Request("https://a.invalid", { cache: "no-store" });
   } catch {

@@ -1,7 +1,7 @@
 import { type HoldfastError, invalid } from "../errors.ts";
 import {
   detectPlatform,
-  hasProcess,
+  hasProcessGlobal,
   type Platform,
   processEnv,
   readVariable,
@@ -51,18 +51,18 @@ export function notConfiguredError(problemDescription: string): HoldfastError {
 export function noDatabaseError(apiName: string, env: object | undefined): HoldfastError {
   if (hasDurableObjectBinding(env))
     return invalid(`${apiName} found no database, only a HOLDFAST binding. ${durableObjectAdvice(apiName)}`);
-  if (env === undefined && detectPlatform() === "deno" && !hasProcess())
+  if (env === undefined && detectPlatform() === "deno" && !hasProcessGlobal())
     return invalid(
       `${apiName} found no database: this Deno version has no process.env. Pass Deno.env.toObject() as the env option.`,
     );
-  const sentences = [
+  const messageSentences = [
     `${apiName} found no database: ${UPSTASH_VARIABLES.url} and ${UPSTASH_VARIABLES.token} are not set.`,
     env === undefined &&
       detectPlatform() === "workers" &&
       `Pass the Worker's variables: ${apiName}({ env }). ${durableObjectAdvice(apiName)}`,
     describeUnusedVariable(env ?? processEnv()),
   ];
-  return notConfiguredError(sentences.filter(Boolean).join(" "));
+  return notConfiguredError(messageSentences.filter(Boolean).join(" "));
 }
 
 function hasDurableObjectBinding(env: { readonly HOLDFAST?: unknown } | undefined): boolean {
@@ -75,19 +75,21 @@ function hasDurableObjectBinding(env: { readonly HOLDFAST?: unknown } | undefine
 }
 
 /** Explains how to use an environment variable that the user may have expected Holdfast to read. */
-function describeUnusedVariable(variables: object): string | undefined {
-  const envNames = variableNames(variables);
+function describeUnusedVariable(env: object): string | undefined {
+  const envNames = variableNames(env);
   const urlVariables = envNames.filter((name) => /(^|_)(REDIS|KV)_URL$/.test(name));
-  const restVariable =
+  const restUrlVariable =
     envNames.find((name) => /(REDIS_REST|REST_API)_URL$/i.test(name)) ??
-    urlVariables.find((name) => isHttpUrl(readVariable(variables, name)));
-  if (restVariable === "UPSTASH_REDIS_URL") return `To use ${restVariable}, also set UPSTASH_REDIS_TOKEN.`;
-  if (restVariable) return `To use ${restVariable}, pass restStore({ url, token }) as the store option.`;
+    urlVariables.find((name) => isHttpUrl(readVariable(env, name)));
+  if (restUrlVariable === "UPSTASH_REDIS_URL")
+    return `To use ${restUrlVariable}, also set UPSTASH_REDIS_TOKEN.`;
+  if (restUrlVariable)
+    return `To use ${restUrlVariable}, pass restStore({ url, token }) as the store option.`;
   if (envNames.includes("HOLDFAST_URL"))
     return "To use the lock service at HOLDFAST_URL, call createClient from holdfast/client.";
-  const [tcpVariable] = urlVariables;
+  const [tcpUrlVariable] = urlVariables;
   // Workers don't keep connections between requests, so a TCP client wouldn't help.
-  if (tcpVariable && detectPlatform() !== "workers")
-    return `To use ${tcpVariable}, pass ioredisStore(client) or nodeRedisStore(client) from holdfast/redis as the store option.`;
+  if (tcpUrlVariable && detectPlatform() !== "workers")
+    return `To use ${tcpUrlVariable}, pass ioredisStore(client) or nodeRedisStore(client) from holdfast/redis as the store option.`;
   return undefined;
 }

@@ -9,7 +9,7 @@ import type { Store } from "./store.ts";
  * A client's namespace. If it comes from an environment variable, it can change until the store finds its database,
  * because an app may create clients before loading its environment.
  */
-export interface Namespace {
+export interface NamespaceProvider {
   current(): string;
   /** Creates a namespaced object, such as a command set, whose members always use the current namespace. */
   bind<T extends object>(createForNamespace: (namespace: string) => T): T;
@@ -24,19 +24,19 @@ export function chooseNamespace(
   apiName: string,
   store: Store,
   namespaceOption: string | undefined,
-): Namespace {
+): NamespaceProvider {
   if (namespaceOption !== undefined) return fixedNamespace(namespaceOption);
   if (store.defaultNamespace) return dynamicNamespace(store.defaultNamespace);
   warnIfVariableIgnored(apiName);
   return fixedNamespace(DEFAULT_NAMESPACE);
 }
 
-function fixedNamespace(namespace: string): Namespace {
+function fixedNamespace(namespace: string): NamespaceProvider {
   checkNamespace(namespace);
   return { current: () => namespace, bind: (createForNamespace) => createForNamespace(namespace) };
 }
 
-function dynamicNamespace(current: () => string): Namespace {
+function dynamicNamespace(current: () => string): NamespaceProvider {
   return {
     current,
     bind(createForNamespace) {

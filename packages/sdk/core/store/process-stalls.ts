@@ -13,17 +13,17 @@ const STALL_THRESHOLD_MS = 100;
  */
 const stalledMsByCall = new WeakMap<Instant, number>();
 
-export function activeElapsedMs(clock: Clock, startedAt: Instant): number {
+export function elapsedMsExcludingStalls(clock: Clock, startedAt: Instant): number {
   return elapsedMs(clock, startedAt) - (stalledMsByCall.get(startedAt) ?? 0);
 }
 
 /**
- * Call after an attempt or delay that was due to end at `dueMs`. If it ended more than `STALL_THRESHOLD_MS` late, the
+ * Call after an attempt or delay that was due to end at `expectedElapsedMs`. If it ended more than `STALL_THRESHOLD_MS` late, the
  * process was stalled, so the extra time doesn't count against the deadline.
  */
-export function excludeStall(clock: Clock, startedAt: Instant, dueMs: number): void {
-  if (activeElapsedMs(clock, startedAt) - dueMs > STALL_THRESHOLD_MS)
-    stalledMsByCall.set(startedAt, elapsedMs(clock, startedAt) - dueMs);
+export function excludeProcessStall(clock: Clock, startedAt: Instant, expectedElapsedMs: number): void {
+  if (elapsedMsExcludingStalls(clock, startedAt) - expectedElapsedMs > STALL_THRESHOLD_MS)
+    stalledMsByCall.set(startedAt, elapsedMs(clock, startedAt) - expectedElapsedMs);
 }
 
 /** How long to wait for an aborted request to settle, since `fetch` may never do so. */

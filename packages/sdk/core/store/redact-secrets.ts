@@ -17,16 +17,16 @@ export function redact(errorLine: string, sentValues: readonly string[]): string
   const sentWords = new Set(
     sentValues.flatMap((sentValue) => sentValue.slice(0, MAX_QUOTED_LENGTH).match(WORD_PATTERN) ?? []),
   );
-  const longWords = [...sentWords].filter((word) => word.length >= MIN_SUBSTRING_LENGTH);
-  const wasSent = (word: string) =>
+  const longSentWords = [...sentWords].filter((word) => word.length >= MIN_SUBSTRING_LENGTH);
+  const isFromRequest = (word: string) =>
     sentWords.has(word) ||
     word.length >= MIN_TOKEN_LENGTH ||
-    longWords.some((longWord) => word.includes(longWord)) ||
+    longSentWords.some((longWord) => word.includes(longWord)) ||
     (word.length >= MIN_SUBSTRING_LENGTH && sentValues.some((sentValue) => sentValue.includes(word)));
   return errorLine
     .slice(0, MAX_QUOTED_LENGTH)
     .split(/[\s\p{Cc}]+/u)
-    .map((fragment) => (fragment.match(WORD_PATTERN)?.some(wasSent) ? "…" : fragment))
+    .map((fragment) => (fragment.match(WORD_PATTERN)?.some(isFromRequest) ? "…" : fragment))
     .join(" ")
     .replace(/…( …)+/g, "…")
     .slice(0, MAX_MESSAGE_LENGTH)

@@ -1,6 +1,6 @@
 import { HoldfastError, invalid, UnacknowledgedError } from "../errors.ts";
 import { checkFlag, checkKnown, checkMs, checkWhole } from "../validate-arguments.ts";
-import type { CommandReply, NextCommand, SendCommand } from "./command-replies.ts";
+import type { BuildFollowUpCommand, CommandReply, SendCommand } from "./command-replies.ts";
 import { serverError } from "./server-error.ts";
 import type { ServerTraits } from "./server-traits.ts";
 import type { RunOptions, Subscribe } from "./store.ts";
@@ -52,13 +52,13 @@ export function parseAcks(options: AcksOptions | undefined, timeoutMs: number): 
   if (onTooFew !== "fail" && onTooFew !== "warn") throw invalid('acks.onTooFew must be "fail" or "warn".');
   checkWhole("acks.replicas", acks.replicas, fsync ? 0 : 1, 100, "", fsync ? "" : " (or 0 with fsync)");
   checkMs("acks.timeoutMs", acks.timeoutMs, 1, Math.floor(timeoutMs / 2), " (half the store's timeoutMs)");
-  const settings = { ...acks, onTooFew, fsync };
+  const ackSettings = { ...acks, onTooFew, fsync };
   return {
-    ...settings,
+    ...ackSettings,
     async begin(send, traits) {
       if (!traits.joined) await checkSameConnection(send);
       traits.joined = true;
-      return createAcknowledgment(settings);
+      return createAcknowledgment(ackSettings);
     },
     unproven: (subscribe) => (channel, onMessage, signal) =>
       subscribe(channel, (message) => onMessage(message.replace(/^(granted .* )\d+$/, "$10")), signal),
@@ -93,7 +93,7 @@ async function checkSameConnection(send: SendCommand): Promise<void> {
 /** Handles replica acknowledgment for one script. */
 export interface ScriptAcknowledgment {
   /** Takes the attempt's timeout and returns the command to send right after the script, on the same connection. */
-  readonly command: NextCommand;
+  readonly command: BuildFollowUpCommand;
   /**
    * Checks the reply to `command`. `isAckRequired` is true if the script's reply depends on its writes, so replicas
    * need to acknowledge them.
@@ -130,9 +130,11 @@ function createAcknowledgment({
       // WAIT returns the replica count. WAITAOF returns counts for the primary (0 or 1) and the replicas. Validate
       // each, because non-Redis servers may return anything.
       const ackCounts: unknown[] = [reply.result].flat();
-      const cappedCount = (max: number, i: number) =>
-        Number.isSafeInteger(ackCounts[i]) ? Math.min(ackCounts[i] as number, max) : 0;
-      const acknowledged = fsync ? cappedCount(1, 0) + cappedCount(replicas, 1) : cappedCount(replicas, 0);
+      const cappedAckCount = (max: number, countIndex: number) =>
+        Number.isSafeInteger(ackCounts[countIndex]) ? Math.min(ackCounts[countIndex] as number, max) : 0;
+      const acknowledged = fsync
+        ? cappedAckCount(1, 0) + cappedAckCount(replicas, 1)
+        : cappedAckCount(replicas, 0);
       if (!isAckRequired || acknowledged >= wanted) return;
       onNotice?.({ type: "under-replicated", acknowledged, wanted });
       if (onTooFew === "fail")

@@ -12,7 +12,7 @@ import type { RunOptions } from "./store.ts";
 const WORKER_TIMEOUT_HINT = " (in a Worker, this can include CPU time since the last fetch)";
 
 /**
- * Runs one attempt, returning a timeout after `limitMs` even if `runAttempt` ignores its signal. Results that arrive
+ * Runs one attempt, returning a timeout after `timeoutMs` even if `runAttempt` ignores its signal. Results that arrive
  * after the abort are ignored because `@upstash/redis` fabricates a response in that case.
  *
  * @param runAttempt - Receives a function that creates the signal on demand, which saves microseconds if it's never
@@ -20,7 +20,7 @@ const WORKER_TIMEOUT_HINT = " (in a Worker, this can include CPU time since the 
  */
 export async function withTimeLimit<T extends object>(
   clock: Clock,
-  limitMs: number,
+  timeoutMs: number,
   { signal, background }: RunOptions,
   runAttempt: (signal: () => AbortSignal) => Promise<T>,
 ): Promise<T | TryFailure> {
@@ -34,7 +34,7 @@ export async function withTimeLimit<T extends object>(
   });
   let result: T | undefined;
   try {
-    result = await raceTimeout(clock, limitMs, attemptPromise, signal, background);
+    result = await raceTimeout(clock, timeoutMs, attemptPromise, signal, background);
   } finally {
     if (!result) {
       isAttemptAborted = true;
@@ -42,10 +42,10 @@ export async function withTimeLimit<T extends object>(
     }
   }
   if (result) return result;
-  const hint = millisecondsHint(limitMs) || (isWorkerd() ? WORKER_TIMEOUT_HINT : "");
+  const timeoutHint = millisecondsHint(timeoutMs) || (isWorkerd() ? WORKER_TIMEOUT_HINT : "");
   const timeoutFailure: TryFailure = {
     retry: "timeout",
-    text: `timed out after ${Math.round(limitMs)} ms${hint}`,
+    text: `timed out after ${Math.round(timeoutMs)} ms${timeoutHint}`,
   };
   const isClockStale = isWorkerClock(clock) && (await wasClockBehind(clock, attemptPromise, background));
   return isClockStale ? { ...timeoutFailure, wasClockBehind: true } : timeoutFailure;

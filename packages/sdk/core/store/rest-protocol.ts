@@ -1,6 +1,6 @@
 import { perRequest } from "../request-scope.ts";
 import type { CommandReply } from "./command-replies.ts";
-import { postRequest } from "./http-request.ts";
+import { buildPostRequest } from "./http-request.ts";
 import type { Reply } from "./store.ts";
 import { type Listen, NoStreamsError } from "./subscribe.ts";
 import { UPSTASH_URL_PATTERN } from "./validate-credentials.ts";
@@ -28,7 +28,10 @@ export function restListen(fetch: typeof globalThis.fetch, url: string, token: s
     if (openStreams.size >= MAX_STREAMS) return;
     openStreams.add(signal);
     try {
-      const response = await fetch(joinUrl(url, `subscribe/${channel}`), postRequest(headers, "[]", signal));
+      const response = await fetch(
+        joinUrl(url, `subscribe/${channel}`),
+        buildPostRequest(headers, "[]", signal),
+      );
       const messagePrefix = `message,${channel},`;
       const onData = (data: string) => {
         if (data.startsWith(messagePrefix)) onMessage(data.slice(messagePrefix.length));

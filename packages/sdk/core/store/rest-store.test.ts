@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { type CountingClock, countingClock } from "../test-clock.ts";
+import { createTimerCountingClock, type TimerCountingClock } from "../test-clock.ts";
 import { restListen } from "./rest-protocol.ts";
 import { type RestStoreOptions, restStore } from "./rest-store.ts";
 import type { RetryInfo, RunOptions, Script } from "./store.ts";
@@ -7,10 +7,10 @@ import type { RetryInfo, RunOptions, Script } from "./store.ts";
 const script: Script = { name: "test", source: "return 1", digest: "plain", keyLockingDigest: "flagged" };
 const ok = (result: unknown, init?: ResponseInit) => Response.json({ result }, init);
 
-let clock: CountingClock;
+let clock: TimerCountingClock;
 beforeEach(() => {
   vi.useFakeTimers();
-  clock = countingClock();
+  clock = createTimerCountingClock();
 });
 afterEach(() => {
   expect(clock.pending, "timers left behind").toBe(0);

@@ -5,16 +5,16 @@ import { checkKnown } from "../validate-arguments.ts";
 import { describeCloudflareError, isOutageStatus } from "./cloudflare-error.ts";
 import type { SendOutcome } from "./command-replies.ts";
 import {
-  type ParsedTiming,
+  type ParsedStoreTiming,
   parseStoreTiming,
   type StoreTiming,
   scanBy,
   storeFromTransport,
   type Transport,
 } from "./create-store.ts";
-import { deferredStore, type EndpointStore } from "./deferred-store.ts";
+import { createLazyStore, type EndpointStore } from "./deferred-store.ts";
 import { findDatabase, readNamespace, UPSTASH_VARIABLES } from "./env-vars.ts";
-import { type Answer, fetchText, platformFetch, postRequest, retryAfterMs } from "./http-request.ts";
+import { type Answer, buildPostRequest, fetchText, platformFetch, retryAfterMs } from "./http-request.ts";
 import { noDatabaseError, notConfiguredError } from "./missing-config-errors.ts";
 import { redactToken, withExplanation } from "./redact-secrets.ts";
 import { joinUrl, restListen, restReplies } from "./rest-protocol.ts";
@@ -68,20 +68,20 @@ export function createRestStore(apiName: string, options: RestStoreOptions): Sto
     throw invalid("restStore: fetch must be a function.");
   if (env !== undefined && (typeof env !== "object" || env === null))
     throw invalid(`${apiName}: env must be an object, such as a Worker's env.`);
-  const timing = parseStoreTiming("restStore", timingOptions);
+  const timingSettings = parseStoreTiming("restStore", timingOptions);
 
   // Use the environment only if `url` and `token` are both omitted. If one was passed but is empty, falling back could
   // connect to a different database than the caller intended.
-  if (!("url" in options || "token" in options)) return storeFromEnv(apiName, env, fetch, timing);
+  if (!("url" in options || "token" in options)) return storeFromEnv(apiName, env, fetch, timingSettings);
 
   if (env !== undefined) throw invalid("restStore: don't combine env with url or token.");
-  const trimmedCredentials = { url: trimOption("url", url), token: trimOption("token", token) };
-  const href = trimmedCredentials.url && checkUrl(trimmedCredentials.url, UPSTASH_VARIABLES.url);
+  const trimmedCredentials = { url: trimStringOption("url", url), token: trimStringOption("token", token) };
+  const checkedUrl = trimmedCredentials.url && checkUrl(trimmedCredentials.url, UPSTASH_VARIABLES.url);
   const bearerToken = checkToken(trimmedCredentials.token, UPSTASH_VARIABLES.token);
-  if (href && bearerToken)
-    return { ...createEndpointStore(href, bearerToken, fetch, timing), reportsRetries: true };
-  const missingOption = href ? "token" : "url";
-  return deferredStore(() => {
+  if (checkedUrl && bearerToken)
+    return { ...createEndpointStore(checkedUrl, bearerToken, fetch, timingSettings), reportsRetries: true };
+  const missingOption = checkedUrl ? "token" : "url";
+  return createLazyStore(() => {
     throw notConfiguredError(
       `restStore: ${missingOption} is missing; is ${UPSTASH_VARIABLES[missingOption]} set here?`,
     );
@@ -96,22 +96,22 @@ function storeFromEnv(
   apiName: string,
   env: object | undefined,
   fetch: typeof globalThis.fetch | undefined,
-  timing: ParsedTiming,
+  timingSettings: ParsedStoreTiming,
 ): Store {
   const getEnv = () => env ?? processEnv();
   let namespace: string | undefined;
-  const store = deferredStore(() => {
+  const store = createLazyStore(() => {
     const credentials = findDatabase(getEnv());
     if (!credentials) throw noDatabaseError(apiName, env);
     const url = checkUrl(credentials.url, credentials.names.url);
     const token = checkToken(credentials.token, credentials.names.token);
     namespace = readNamespace(getEnv());
-    return createEndpointStore(url, token, fetch, timing);
+    return createEndpointStore(url, token, fetch, timingSettings);
   });
   return { ...store, reportsRetries: true, defaultNamespace: () => namespace ?? readNamespace(getEnv()) };
 }
 
-function trimOption(name: string, value: unknown): string {
+function trimStringOption(name: string, value: unknown): string {
   if (value === undefined || value === null) return "";
   if (typeof value !== "string") throw invalid(`restStore: ${name} must be a string.`);
   return value.trim();
@@ -121,11 +121,11 @@ function createEndpointStore(
   url: string,
   token: string,
   customFetch: typeof globalThis.fetch | undefined,
-  timing: ParsedTiming,
+  timingSettings: ParsedStoreTiming,
 ): EndpointStore {
   const fetch = customFetch ?? platformFetch;
   const { host, pathname } = new URL(url);
-  const hasPath = pathname !== "/";
+  const urlHasPath = pathname !== "/";
   const headers = {
     authorization: `Bearer ${token}`,
     "content-type": "application/json",
@@ -136,7 +136,7 @@ function createEndpointStore(
     async send(commands, signal) {
       const [firstCommand, ...otherCommands] = commands;
       const isPipelined = otherCommands.length > 0;
-      const request = postRequest(
+      const request = buildPostRequest(
         { ...headers },
         JSON.stringify(isPipelined ? commands : firstCommand),
         signal(),
@@ -145,7 +145,7 @@ function createEndpointStore(
       if ("retry" in response) return [response];
       headers["upstash-sync-token"] =
         response.headers.get("upstash-sync-token") ?? headers["upstash-sync-token"];
-      return decodeResponse(response, timing.clock, commands, token, hasPath);
+      return decodeResponse(response, timingSettings.clock, commands, token, urlHasPath);
     },
     host,
     opensConnections: true,
@@ -156,7 +156,7 @@ function createEndpointStore(
     scan: scanBy,
   };
   // The cast is safe because the transport implements `listen` and `scan`.
-  return storeFromTransport(transport, timing) as EndpointStore;
+  return storeFromTransport(transport, timingSettings) as EndpointStore;
 }
 
 /** Upstash returns these errors when it parses a URL path as the start of the command. */
@@ -167,7 +167,7 @@ function decodeResponse(
   clock: Clock,
   commands: readonly (readonly string[])[],
   token: string,
-  hasPath: boolean,
+  urlHasPath: boolean,
 ): readonly SendOutcome[] {
   const decodedReplies = restReplies(parseJson(text), commands.length);
   const replies = decodedReplies && redactToken(decodedReplies, token);
@@ -199,7 +199,7 @@ function decodeResponse(
       `the store returned ${describeResponse()}: check the REST token.`,
     );
 
-  if (hasPath && PATH_AS_COMMAND_ERROR.test(errorLine))
+  if (urlHasPath && PATH_AS_COMMAND_ERROR.test(errorLine))
     throw new HoldfastError(
       "refused",
       "the store takes the path of the URL for a command: remove everything after the host.",

@@ -1,6 +1,6 @@
 import { MAX_TIMER_MS, requestTimeoutMs } from "../clock.ts";
 import { checkKnown, checkMs, checkWhole } from "../validate-arguments.ts";
-import { LAST_TRY_RESERVE_MS, type RetrySchedule } from "./retry-schedule.ts";
+import { LAST_TRY_RESERVED_MS, type RetrySchedule } from "./retry-schedule.ts";
 import type { RunOptions } from "./store.ts";
 
 /** Minimum total time for a request's attempts. Even a call that doesn't wait needs time to get a response. */
@@ -52,8 +52,8 @@ export function createRetrySchedule(
   const { budgetMs = Number.POSITIVE_INFINITY, patienceMs, attemptMs: firstTryMs = timeoutMs } = options;
   const canRetry = policy.retries > 0;
   const retryWindowMs = Math.max(patienceMs ?? Number.POSITIVE_INFINITY, MIN_RETRY_WINDOW_MS, timeoutMs);
-  const reservesLastTry = canRetry && (patienceMs ?? 0) > 0 && budgetMs >= 2 * LAST_TRY_RESERVE_MS;
-  const lastTryMs = reservesLastTry ? LAST_TRY_RESERVE_MS : 0;
+  const shouldReserveLastTry = canRetry && (patienceMs ?? 0) > 0 && budgetMs >= 2 * LAST_TRY_RESERVED_MS;
+  const lastTryMs = shouldReserveLastTry ? LAST_TRY_RESERVED_MS : 0;
   return {
     retries: policy.retries,
     minDelayMs: policy.minDelayMs,
@@ -74,10 +74,10 @@ export function callerWaitLimitMs(
   failure: { readonly retry: string; readonly otherwise?: unknown },
 ): number {
   if (retries === 0) return 0;
-  const retrySpreadMs = spread?.overMs ?? 0;
+  const retrySpreadWindowMs = spread?.overMs ?? 0;
   // A server reporting a failover will be back soon, so retry even if the call has no wait time.
-  if (failure.retry === "busy") return Math.max(patienceMs ?? maxTryMs, retrySpreadMs);
+  if (failure.retry === "busy") return Math.max(patienceMs ?? maxTryMs, retrySpreadWindowMs);
   // If `otherwise` is set, the server replied with an error. "busy" was handled above, so this is a script error rather
   // than an outage, and waiting won't fix it.
-  return failure.otherwise ? 0 : Math.max(patienceMs ?? 0, retrySpreadMs);
+  return failure.otherwise ? 0 : Math.max(patienceMs ?? 0, retrySpreadWindowMs);
 }

@@ -8,7 +8,7 @@ import type { RunOptions } from "./store.ts";
 // Timeouts and delays double, but never cut into the time reserved for the final attempt.
 
 /** Time reserved for the final attempt: one slow round trip. */
-export const LAST_TRY_RESERVE_MS = 500;
+export const LAST_TRY_RESERVED_MS = 500;
 
 /** Minimum delay once the policy's retries are exhausted. Shorter delays would flood the server during a long wait. */
 const MIN_RETRY_DELAY_MS = 50;
@@ -32,16 +32,20 @@ export interface RetrySchedule extends BackoffRange {
 
 /** Reserves time for a final attempt without extending the deadline. */
 export function reserveLastTry(schedule: RetrySchedule): RetrySchedule {
-  const hasTimeForLastTry = schedule.retries > 0 && schedule.deadlineMs >= 2 * LAST_TRY_RESERVE_MS;
-  return hasTimeForLastTry ? { ...schedule, lastTryMs: LAST_TRY_RESERVE_MS } : schedule;
+  const hasTimeForLastTry = schedule.retries > 0 && schedule.deadlineMs >= 2 * LAST_TRY_RESERVED_MS;
+  return hasTimeForLastTry ? { ...schedule, lastTryMs: LAST_TRY_RESERVED_MS } : schedule;
 }
 
 /** Timeout for an attempt sent at `sentAtMs`. It grows with each attempt to accommodate slow servers. */
-export function attemptTimeoutMs(schedule: RetrySchedule, attempt: number, sentAtMs: number): number {
+export function attemptTimeoutMs(
+  schedule: RetrySchedule,
+  attemptNumber: number,
+  sendOffsetMs: number,
+): number {
   const { deadlineMs, lastTryMs, firstTryMs, maxTryMs } = schedule;
-  const lastTryAtMs = deadlineMs - lastTryMs;
-  const attemptEndMs = sentAtMs < lastTryAtMs ? lastTryAtMs : deadlineMs;
-  return Math.min(firstTryMs * 2 ** (attempt - 1), maxTryMs, attemptEndMs - sentAtMs);
+  const lastTryOffsetMs = deadlineMs - lastTryMs;
+  const attemptEndOffsetMs = sendOffsetMs < lastTryOffsetMs ? lastTryOffsetMs : deadlineMs;
+  return Math.min(firstTryMs * 2 ** (attemptNumber - 1), maxTryMs, attemptEndOffsetMs - sendOffsetMs);
 }
 
 export interface FailedTry {
@@ -69,10 +73,10 @@ export function retryDelayMs(
   const defaultDelayMs = Math.max(
     jitteredDelayMs(attempt, schedule, jitterFraction),
     hasRetriesLeft ? 0 : MIN_RETRY_DELAY_MS,
-    isCallerWaiting ? spreadDelayMs(schedule, failedTry) : 0,
+    isCallerWaiting ? geometricRetryDelayMs(schedule, failedTry) : 0,
   );
-  const lastTryAtMs = Math.min(callerWaitLimitMs, schedule.deadlineMs - schedule.lastTryMs);
-  const delayCapMs = sentAtMs < lastTryAtMs ? lastTryAtMs - failedAtMs : defaultDelayMs;
+  const lastTryOffsetMs = Math.min(callerWaitLimitMs, schedule.deadlineMs - schedule.lastTryMs);
+  const delayCapMs = sentAtMs < lastTryOffsetMs ? lastTryOffsetMs - failedAtMs : defaultDelayMs;
   const delayMs = Math.max(Math.min(defaultDelayMs, delayCapMs), retryAfterMs);
   return failedAtMs + delayMs < schedule.deadlineMs && delayMs <= maxAllowedDelayMs(schedule)
     ? delayMs
@@ -80,11 +84,14 @@ export function retryDelayMs(
 }
 
 /** Retry delays grow geometrically over `spread.overMs`, so a brief fault still causes only a brief delay. */
-function spreadDelayMs({ spread }: RetrySchedule, { attempt, sentAtMs, failedAtMs }: FailedTry): number {
+function geometricRetryDelayMs(
+  { spread }: RetrySchedule,
+  { attempt, sentAtMs, failedAtMs }: FailedTry,
+): number {
   if (!spread || attempt >= spread.tries) return 0;
-  const baseMs = Math.max(sentAtMs, 1);
-  const growthFactor = (spread.overMs / baseMs) ** (1 / (spread.tries - attempt));
-  return Math.ceil(baseMs * growthFactor - failedAtMs);
+  const lastSendOffsetMs = Math.max(sentAtMs, 1);
+  const growthFactor = (spread.overMs / lastSendOffsetMs) ** (1 / (spread.tries - attempt));
+  return Math.ceil(lastSendOffsetMs * growthFactor - failedAtMs);
 }
 
 /** The longest acceptable retry delay. It's finite even without a deadline, because a server could request months. */

@@ -2,7 +2,7 @@
 export type PendingLoads = Map<string, Promise<true>>;
 
 /** Waits for another call to finish. Returns `undefined` on timeout. */
-type WaitForLoader = (loader: Promise<true>) => Promise<true | undefined>;
+type WaitForLoader = (loadPromise: Promise<true>) => Promise<true | undefined>;
 
 /**
  * Among concurrent calls that need a script, one becomes the loader and the rest wait. Otherwise each would send the
@@ -13,9 +13,9 @@ export class ScriptLoadCoordinator {
   readonly #digest: string;
   readonly #waitWithTimeout: WaitForLoader;
   /** Set once this call has become the loader. */
-  #ownLoad: { readonly ended: Promise<true>; end(): void } | undefined;
+  #ownScriptLoad: { readonly ended: Promise<true>; end(): void } | undefined;
   /** The loader that this call timed out waiting for. */
-  #timedOutLoader: Promise<true> | undefined;
+  #timedOutLoadPromise: Promise<true> | undefined;
   #hasSeenNoScriptError = false;
 
   constructor(pendingLoads: PendingLoads, digest: string, waitWithTimeout: WaitForLoader) {
@@ -26,8 +26,8 @@ export class ScriptLoadCoordinator {
 
   /** Use before the first request. */
   waitOrBecomeLoader(): Promise<unknown> | undefined {
-    const loader = this.#otherLoader();
-    if (loader) return this.#waitForLoader(loader);
+    const loadPromise = this.#findOtherCallsLoad();
+    if (loadPromise) return this.#waitForLoader(loadPromise);
     this.#becomeLoader();
     return undefined;
   }
@@ -40,35 +40,37 @@ export class ScriptLoadCoordinator {
     // This is the second miss, so send the source. In a cluster, the loader may have sent it to a different node.
     if (this.#hasSeenNoScriptError) return true;
     this.#hasSeenNoScriptError = true;
-    for (let loader = this.#otherLoader(); loader; loader = this.#otherLoader())
-      if (await this.#waitForLoader(loader)) return false;
+    for (let loadPromise = this.#findOtherCallsLoad(); loadPromise; loadPromise = this.#findOtherCallsLoad())
+      if (await this.#waitForLoader(loadPromise)) return false;
     this.#becomeLoader();
     return true;
   }
 
   end(): void {
-    if (this.#pendingLoads.get(this.#digest) === this.#ownLoad?.ended)
+    if (this.#pendingLoads.get(this.#digest) === this.#ownScriptLoad?.ended)
       this.#pendingLoads.delete(this.#digest);
-    this.#ownLoad?.end();
+    this.#ownScriptLoad?.end();
   }
 
-  #otherLoader(): Promise<true> | undefined {
-    const loader = this.#pendingLoads.get(this.#digest);
-    return loader === this.#ownLoad?.ended || loader === this.#timedOutLoader ? undefined : loader;
+  #findOtherCallsLoad(): Promise<true> | undefined {
+    const loadPromise = this.#pendingLoads.get(this.#digest);
+    return loadPromise === this.#ownScriptLoad?.ended || loadPromise === this.#timedOutLoadPromise
+      ? undefined
+      : loadPromise;
   }
 
-  async #waitForLoader(loader: Promise<true>): Promise<boolean> {
-    if (await this.#waitWithTimeout(loader)) return true;
-    this.#timedOutLoader = loader;
+  async #waitForLoader(loadPromise: Promise<true>): Promise<boolean> {
+    if (await this.#waitWithTimeout(loadPromise)) return true;
+    this.#timedOutLoadPromise = loadPromise;
     return false;
   }
 
   #becomeLoader(): void {
     let end = () => {};
-    const loadFinished = new Promise<true>((resolve) => {
+    const loadPromise = new Promise<true>((resolve) => {
       end = () => resolve(true);
     });
-    this.#ownLoad ??= { ended: loadFinished, end };
-    this.#pendingLoads.set(this.#digest, this.#ownLoad.ended);
+    this.#ownScriptLoad ??= { ended: loadPromise, end };
+    this.#pendingLoads.set(this.#digest, this.#ownScriptLoad.ended);
   }
 }

@@ -1,21 +1,21 @@
 import { type Clock, type Instant, instant, raceTimeout } from "../clock.ts";
 import { recaptureStack } from "../errors.ts";
-import type { NextCommand, ReplyPair } from "./command-replies.ts";
-import { activeElapsedMs, excludeStall } from "./process-stalls.ts";
+import type { BuildFollowUpCommand, ReplyPair } from "./command-replies.ts";
+import { elapsedMsExcludingStalls, excludeProcessStall } from "./process-stalls.ts";
 import type { ReplicaAcks } from "./replica-acks.ts";
 import { type PendingLoads, ScriptLoadCoordinator } from "./script-load-coordinator.ts";
 import { serverError } from "./server-error.ts";
 import type { ServerTraits } from "./server-traits.ts";
 import { KEY_LOCKING, type Reply, type RunOptions, type Script } from "./store.ts";
 
-export interface ScriptServer {
+export interface ScriptRunnerContext {
   readonly clock: Clock;
   /** Sends commands, measuring time limits from `startedAt`. */
   request(
     command: readonly string[],
     options: RunOptions,
     startedAt: Instant,
-    nextCommand: NextCommand | undefined,
+    nextCommand: BuildFollowUpCommand | undefined,
   ): Promise<ReplyPair>;
   readonly traits: ServerTraits;
   readonly acks: ReplicaAcks | undefined;
@@ -36,33 +36,37 @@ const UNDECLARED_KEY_ERROR = /dynamic keys are not allowed/i;
 const MAX_LOAD_WAIT_MS = 1000;
 
 export async function runScript(
-  server: ScriptServer,
+  runnerContext: ScriptRunnerContext,
   script: Script,
   keys: readonly string[],
   args: readonly string[],
   options: RunOptions,
 ): Promise<Reply> {
-  const { clock, request, traits, acks } = server;
+  const { clock, request, traits, acks } = runnerContext;
   const startedAt = instant(clock);
-  const loadCoordinator = new ScriptLoadCoordinator(server.pendingLoads(), script.digest, async (loader) => {
-    const waitStartMs = activeElapsedMs(clock, startedAt);
-    const loadWaitMs = Math.min(
-      ((options.budgetMs ?? Number.POSITIVE_INFINITY) - waitStartMs) / 2,
-      MAX_LOAD_WAIT_MS,
-    );
-    const hasLoaderFinished = await raceTimeout(
-      clock,
-      loadWaitMs,
-      loader,
-      options.signal,
-      options.background,
-    );
-    excludeStall(clock, startedAt, waitStartMs + loadWaitMs);
-    return hasLoaderFinished;
-  });
+  const loadCoordinator = new ScriptLoadCoordinator(
+    runnerContext.pendingLoads(),
+    script.digest,
+    async (loadPromise) => {
+      const elapsedBeforeWaitMs = elapsedMsExcludingStalls(clock, startedAt);
+      const scriptLoadWaitMs = Math.min(
+        ((options.budgetMs ?? Number.POSITIVE_INFINITY) - elapsedBeforeWaitMs) / 2,
+        MAX_LOAD_WAIT_MS,
+      );
+      const hasLoaderFinished = await raceTimeout(
+        clock,
+        scriptLoadWaitMs,
+        loadPromise,
+        options.signal,
+        options.background,
+      );
+      excludeProcessStall(clock, startedAt, elapsedBeforeWaitMs + scriptLoadWaitMs);
+      return hasLoaderFinished;
+    },
+  );
   const isScriptLoaded = () => traits.loaded?.has(script.digest) === true;
   try {
-    const ack =
+    const replicaAck =
       script.acknowledged &&
       acks &&
       (await acks.begin((command, nextCommand) => request(command, options, startedAt, nextCommand), traits));
@@ -72,15 +76,15 @@ export async function runScript(
         [commandName, digestOrSource, String(keys.length), ...keys, ...args],
         sendOptions,
         startedAt,
-        ack?.command,
+        replicaAck?.command,
       );
 
-    const pendingLoad = isScriptLoaded() ? undefined : loadCoordinator.waitOrBecomeLoader();
-    if (pendingLoad) await pendingLoad;
+    const pendingScriptLoad = isScriptLoaded() ? undefined : loadCoordinator.waitOrBecomeLoader();
+    if (pendingScriptLoad) await pendingScriptLoad;
     for (;;) {
       const wasScriptLoaded = isScriptLoaded();
       const usesKeyLocking = canUseKeyLocking(traits, script);
-      let [reply, ackReply] = await sendScriptCommand(
+      let [reply, replicaAckReply] = await sendScriptCommand(
         "EVALSHA",
         usesKeyLocking ? script.keyLockingDigest : script.digest,
       );
@@ -90,7 +94,7 @@ export async function runScript(
         // If the server lost one script, it lost them all.
         if (isScriptLoaded()) traits.loaded?.clear();
         if (!(await loadCoordinator.mustSendSource())) continue;
-        [reply, ackReply] = await sendScriptCommand(
+        [reply, replicaAckReply] = await sendScriptCommand(
           "EVAL",
           usesKeyLocking ? KEY_LOCKING + script.source : script.source,
         );
@@ -98,7 +102,7 @@ export async function runScript(
       if (!("error" in reply)) {
         traits.loaded ??= new Set();
         traits.loaded.add(script.digest);
-        ack?.check(ackReply, script.acknowledged?.(reply.result, args) === true, options);
+        replicaAck?.check(replicaAckReply, script.acknowledged?.(reply.result, args) === true, options);
         return reply.result;
       }
       if (!usesKeyLocking || !recordKeyLockingRejection(traits, script, reply.error))

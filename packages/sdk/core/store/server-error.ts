@@ -249,9 +249,10 @@ export function serverError(script: string, line: string, sent?: readonly string
   const { match, rest, code, reason, advice, retry } = rule;
   // Put only the server's error code in the parentheses, as in "(NOPERM)". Other copies of this package match on that
   // text.
-  const serverQuote = sent && rest ? ` The server said "${match}${safeServerMessage(rest, sent)}".` : "";
+  const quotedServerMessage =
+    sent && rest ? ` The server said "${match}${safeServerMessage(rest, sent)}".` : "";
   const message = advice
-    ? `${failurePrefix} (${match}): ${advice}.${serverQuote}`
+    ? `${failurePrefix} (${match}): ${advice}.${quotedServerMessage}`
     : `${failurePrefix} (NOPERM): ${describeMissingPermission(line)}.`;
   if (/LOADING|DOWN|dial|rate-limited/.test(match)) return new OutageError(code, message);
   if (match === "CROSSSLOT") return new CrossSlotError(code, message);

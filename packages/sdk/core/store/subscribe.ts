@@ -33,12 +33,12 @@ export function createSubscribe(clock: Clock, timeoutMs: number, listen: Listen)
       const closed = new Promise<void>((resolvePromise) => {
         resolveClosed = resolvePromise;
       });
-      const endSubscription = (outcome?: unknown) => {
+      const endSubscription = (listenResult?: unknown) => {
         clock.clearTimeout(subscribeTimer);
         removeAbortListener();
         controller.abort();
         resolveClosed();
-        const ErrorClass = outcome === NoStreamsError ? NoStreamsError : HoldfastError;
+        const ErrorClass = listenResult === NoStreamsError ? NoStreamsError : HoldfastError;
         reject(new ErrorClass("unavailable", "the lock store did not accept the subscription."));
       };
       const subscribeTimer = clock.setTimeout(endSubscription, timeoutMs);

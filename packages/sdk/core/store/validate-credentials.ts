@@ -38,17 +38,17 @@ export function isTcpUrl(text: string): boolean {
 /** A TCP URL contains a password, so the error shows at most the host. */
 function tcpUrlError(urlText: string, variableName: string): HoldfastError {
   const [scheme] = urlText.split("//");
-  const problem = `restStore: url must start with https://, but ${scheme}// is an address for TCP.`;
+  const problemMessage = `restStore: url must start with https://, but ${scheme}// is an address for TCP.`;
   const [, upstashHost] = /[@/]([\w-]+\.upstash\.io)(?::\d+)?\/?$/i.exec(urlText) ?? [];
   if (upstashHost)
     return invalid(
-      `${problem} Set ${variableName} to https://${upstashHost}, its REST URL, and use the REST token.`,
+      `${problemMessage} Set ${variableName} to https://${upstashHost}, its REST URL, and use the REST token.`,
     );
   const fallbackAdvice = isWorkerd()
     ? "Workers can't keep connections between requests, so they need an Upstash-compatible REST API."
     : "If there isn't one, use ioredis or node-redis and pass ioredisStore(client) or nodeRedisStore(client) " +
       'from holdfast/redis as the "store" option.';
-  return invalid(`${problem} Set ${variableName} to the database's REST URL. ${fallbackAdvice}`);
+  return invalid(`${problemMessage} Set ${variableName} to the database's REST URL. ${fallbackAdvice}`);
 }
 
 /**

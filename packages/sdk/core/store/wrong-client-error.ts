@@ -26,11 +26,13 @@ export function isRedisClient(value: unknown): boolean {
  * binding, or a mock client.
  */
 export function wrongClient(needs: string, client: unknown): HoldfastError {
-  const adapter = suggestAdapter(client);
+  const suggestedAdapter = suggestAdapter(client);
   // Don't suggest the adapter that was just called. If that adapter rejected its own kind of client, the value is an
   // outdated client or a pipeline, and no store can use those.
-  const isOtherAdapter = adapter !== undefined && !needs.startsWith(adapter.slice(0, adapter.indexOf("(")));
-  if (isOtherAdapter) return invalid(`${needs}. For this client, use ${adapter}.`);
+  const isOtherAdapter =
+    suggestedAdapter !== undefined &&
+    !needs.startsWith(suggestedAdapter.slice(0, suggestedAdapter.indexOf("(")));
+  if (isOtherAdapter) return invalid(`${needs}. For this client, use ${suggestedAdapter}.`);
   if (hasFunction(client, "idFromName"))
     return invalid(`${needs}. For this binding, use durableObjectStore(env.HOLDFAST) instead.`);
   const hasRedisCommands = ["get", "set", "eval"].some((command) => hasFunction(client, command));

@@ -7,7 +7,7 @@ import {
   decodeFinish,
   decodeRemoveJob,
   decodeReopen,
-  isUnlisted,
+  isJobUnlisted,
   newerFormatError,
 } from "../../runs/commands/decode-replies.ts";
 import { jobKeys, taskKeys } from "../../runs/commands/redis-key-names.ts";
@@ -18,7 +18,7 @@ import { listingRetentionMs } from "../schedule/retention-periods.ts";
 import { createJobList, jobExists } from "./job-list.ts";
 import { readJobs } from "./job-overview.ts";
 import { createJobReader, type JobReader } from "./job-reader.ts";
-import { beginArguments, finishArguments } from "./script-arguments.ts";
+import { beginScriptArgs, finishScriptArgs } from "./script-arguments.ts";
 import { beginScript, finishScript, removeJobScript, reopenScript } from "./scripts.generated.ts";
 
 /**
@@ -27,11 +27,11 @@ import { beginScript, finishScript, removeJobScript, reopenScript } from "./scri
  */
 export function jobCommands(store: Store, namespace: string, locks?: InspectsLocks): CronCommands {
   if (isCronStore(store)) {
-    const nativeCommands = store.cronCommands(store, namespace, locks);
+    const storeCronCommands = store.cronCommands(store, namespace, locks);
     return {
-      ...nativeCommands,
+      ...storeCronCommands,
       begin: (request, options) =>
-        nativeCommands.begin({ ...request, listedMs: listingRetentionMs(request) }, options),
+        storeCronCommands.begin({ ...request, listedMs: listingRetentionMs(request) }, options),
     };
   }
 
@@ -41,15 +41,15 @@ export function jobCommands(store: Store, namespace: string, locks?: InspectsLoc
   return {
     async begin(request, options) {
       const keys = taskKeys(namespace, request.task);
-      const reply = await sendScript(store, beginScript, keys, beginArguments(request), options);
+      const reply = await sendScript(store, beginScript, keys, beginScriptArgs(request), options);
       const beginReply = decodeBegin(reply);
-      if (isUnlisted(reply)) await jobList.recordStart(request, options);
+      if (isJobUnlisted(reply)) await jobList.recordStart(request, options);
       return beginReply;
     },
     async finish(request, options) {
       const keys = taskKeys(namespace, request.task);
       const reply = decodeFinish(
-        await sendScript(store, finishScript, keys, finishArguments(request), options),
+        await sendScript(store, finishScript, keys, finishScriptArgs(request), options),
       );
       await jobList.recordEnd(request, options);
       return reply;
@@ -61,7 +61,7 @@ export function jobCommands(store: Store, namespace: string, locks?: InspectsLoc
     async history({ job, limit }, options) {
       const [foundJob] = await readJobs(reader, [job], limit, options);
       if (!foundJob || foundJob.unknown) throw newerFormatError();
-      return toHistory(foundJob);
+      return toJobHistory(foundJob);
     },
     async jobs({ prefix, cursor, limit }, options) {
       const { names, cursor: nextCursor } = await jobList.page(prefix, cursor, options);
@@ -69,17 +69,18 @@ export function jobCommands(store: Store, namespace: string, locks?: InspectsLoc
       const removedJobs = jobs.filter((job) => !jobExists(job)).map(({ job }) => job);
       const existingJobs = jobs.filter(jobExists);
       return {
-        jobs: existingJobs.map((foundJob) => ({ job: foundJob.job, ...toHistory(foundJob) })),
+        jobs: existingJobs.map((foundJob) => ({ job: foundJob.job, ...toJobHistory(foundJob) })),
         cursor: await jobList.remove(removedJobs, nextCursor, options),
       };
     },
-    reopen: async ({ force, ...task }, options) => reopen(reader, store, namespace, { task, force }, options),
+    reopen: async ({ force, ...task }, options) =>
+      reopenWithScript(reader, store, namespace, { task, force }, options),
     removeJob: async ({ job }, options) =>
       decodeRemoveJob(await sendScript(store, removeJobScript, jobKeys(namespace, job), [], options)),
   };
 }
 
-function toHistory({ job: _, unknown: __, ...history }: DecodedJob): JobHistory {
+function toJobHistory({ job: _, unknown: __, ...history }: DecodedJob): JobHistory {
   return history;
 }
 
@@ -98,10 +99,16 @@ export async function reopenTask(
   checkNamespace(namespace);
   if (isCronStore(store))
     return store.cronCommands(store, namespace, undefined).reopen({ ...task, force }, options);
-  return reopen(createJobReader(store, namespace, undefined), store, namespace, { task, force }, options);
+  return reopenWithScript(
+    createJobReader(store, namespace, undefined),
+    store,
+    namespace,
+    { task, force },
+    options,
+  );
 }
 
-async function reopen(
+async function reopenWithScript(
   reader: JobReader,
   store: Store,
   namespace: string,

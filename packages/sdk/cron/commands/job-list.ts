@@ -15,7 +15,7 @@ const NAMES_PER_PAGE = 100;
 /**
  * After a run adds its job to the job list, later runs skip that write for this long. See lib/record-attempt-start.lua.
  */
-const RELIST_INTERVAL_MS = 1_800_000;
+const JOB_LIST_REFRESH_MS = 1_800_000;
 /** Maximum time a run waits for its job to be listed. */
 const LIST_WRITE_TIMEOUT_MS = 2000;
 const FAILURE_LOG_TTL_MS = 86_400_000;
@@ -24,19 +24,19 @@ const FAILURE_LOG_TTL_MS = 86_400_000;
  */
 const MAX_FAILURE_LOG_BYTES = 8000;
 
-export function findNewFailures(previousLog: string, currentLog: string): string[] {
-  const knownLines = new Set(previousLog.split("\n"));
-  const newLines = currentLog.split("\n").filter((line) => line !== "" && !knownLines.has(line));
+export function findNewFailures(previousFailureLog: string, currentFailureLog: string): string[] {
+  const knownLines = new Set(previousFailureLog.split("\n"));
+  const newLines = currentFailureLog.split("\n").filter((line) => line !== "" && !knownLines.has(line));
   return [...new Set(newLines.map((line) => decodeName(line.slice(line.indexOf(" ") + 1))))];
 }
 
 /** Whether so many failures were recorded between two reads that the earliest may have been dropped. */
-export function mayHaveMissedFailures(previousLog: string, currentLog: string): boolean {
-  const [latestKnownLine = ""] = previousLog.split("\n", 1);
-  if (latestKnownLine !== "" && currentLog.includes(latestKnownLine)) return false;
+export function mayHaveMissedFailures(previousFailureLog: string, currentFailureLog: string): boolean {
+  const [latestKnownLine = ""] = previousFailureLog.split("\n", 1);
+  if (latestKnownLine !== "" && currentFailureLog.includes(latestKnownLine)) return false;
   // Treat a list over half the limit as possibly full. Only whole lines are kept, so a full list can be shorter than
   // the limit.
-  return new TextEncoder().encode(currentLog).length > MAX_FAILURE_LOG_BYTES / 2;
+  return new TextEncoder().encode(currentFailureLog).length > MAX_FAILURE_LOG_BYTES / 2;
 }
 
 /** For jobs in a newer format, only the name is known. */
@@ -50,23 +50,28 @@ export function createJobList(store: Store, namespace: string) {
    * Errors are ignored because runs don't depend on the list, read-only tokens can't write it, and the next call
    * repairs it.
    */
-  async function updateList(action: string, ttlMs: number, values: readonly string[], options: RunOptions) {
-    if (values.length === 0) return [];
-    return sendScript(store, updateListScript, keys, [action, ttlMs, ...values], options).then(
+  async function updateJobList(
+    listAction: string,
+    ttlMs: number,
+    actionArgs: readonly string[],
+    options: RunOptions,
+  ) {
+    if (actionArgs.length === 0) return [];
+    return sendScript(store, updateListScript, keys, [listAction, ttlMs, ...actionArgs], options).then(
       decodeStrings,
       () => undefined,
     );
   }
   async function dropExpiredJobs(names: readonly string[], options: RunOptions): Promise<void> {
     const foundJobs = await createJobReader(store, namespace, undefined).jobs(names, 1, options);
-    await updateList(
+    await updateJobList(
       "drop",
       0,
       foundJobs.filter((job) => !jobExists(job)).map(({ job }) => job),
       options,
     );
   }
-  const readList = async (prefix: string, offset: number, count: number, options: RunOptions) => {
+  const readJobList = async (prefix: string, offset: number, count: number, options: RunOptions) => {
     const [legacyScanCursor = "", ...names] = decodeStrings(
       await sendScript(store, readListScript, keys, [prefix, offset, count], options),
     );
@@ -75,7 +80,7 @@ export function createJobList(store: Store, namespace: string) {
   /** @param ttlMs How long to keep the jobs listed. */
   async function add(jobs: readonly string[], ttlMs: number, options: RunOptions): Promise<void> {
     const addOptions = { ...options, budgetMs: LIST_WRITE_TIMEOUT_MS };
-    const possiblyExpiredJobs = await updateList("add", ttlMs + RELIST_INTERVAL_MS, jobs, addOptions);
+    const possiblyExpiredJobs = await updateJobList("add", ttlMs + JOB_LIST_REFRESH_MS, jobs, addOptions);
     await dropExpiredJobs(possiblyExpiredJobs ?? [], addOptions).catch(() => {});
   }
 
@@ -101,12 +106,12 @@ export function createJobList(store: Store, namespace: string) {
     },
     /** Returns the first `count` listed names, without a scan. */
     async names(count: number, options: RunOptions): Promise<string[]> {
-      return (await readList("", 0, count, options)).names;
+      return (await readJobList("", 0, count, options)).names;
     },
     /** Removes jobs that no longer exist. Returns the cursor of the next page, adjusted for the removed entries. */
     async remove(jobs: readonly string[], cursor: string, options: RunOptions): Promise<string> {
-      const dropReply = await updateList("drop", 0, jobs, options);
-      return dropReply && cursor.startsWith(".") ? `.${Number(cursor.slice(1)) - jobs.length}` : cursor;
+      const dropJobsReply = await updateJobList("drop", 0, jobs, options);
+      return dropJobsReply && cursor.startsWith(".") ? `.${Number(cursor.slice(1)) - jobs.length}` : cursor;
     },
     /** Returns a page of names and the next cursor, which is "0" after the last page. */
     async page(prefix: string, cursor: string, options: RunOptions) {
@@ -114,17 +119,24 @@ export function createJobList(store: Store, namespace: string) {
       let scanCursor = cursor;
       if (cursor === "0" || cursor.startsWith(".")) {
         const offset = Number(cursor.slice(1));
-        const page = await readList(prefix, offset, NAMES_PER_PAGE, options);
+        const page = await readJobList(prefix, offset, NAMES_PER_PAGE, options);
         if (page.names.length === NAMES_PER_PAGE)
           return { names: page.names, cursor: `.${offset + NAMES_PER_PAGE}` };
         if (page.scanned === "0") return { names: page.names, cursor: "0" };
         names.push(...page.names);
         scanCursor = page.scanned || "0";
       }
-      const legacyPage = await scanLegacyJobs(store, namespace, readList, updateList, scanCursor, options);
+      const legacyJobsPage = await scanLegacyJobs(
+        store,
+        namespace,
+        readJobList,
+        updateJobList,
+        scanCursor,
+        options,
+      );
       return {
-        names: [...names, ...legacyPage.names.filter((name) => name.startsWith(prefix))],
-        cursor: legacyPage.cursor,
+        names: [...names, ...legacyJobsPage.names.filter((name) => name.startsWith(prefix))],
+        cursor: legacyJobsPage.cursor,
       };
     },
   };

@@ -3,14 +3,14 @@ import { isCommandStore } from "../../core/commands/scriptless-store.ts";
 import type { Emit } from "../../core/events.ts";
 import type { Store } from "../../core/index.ts";
 import { isCronStore } from "../../runs/commands/cron-store.ts";
-import { decodeBegin, isUnlisted } from "../../runs/commands/decode-replies.ts";
+import { decodeBegin, isJobUnlisted } from "../../runs/commands/decode-replies.ts";
 import type { CombinedJobCommands, CombinedJobStore } from "../../runs/commands/piggyback-job-commands.ts";
 import { decodeFinishWithRelease } from "../../runs/commands/piggyback-task-commands.ts";
 import { taskKeys } from "../../runs/commands/redis-key-names.ts";
 import { sendScript } from "../../runs/commands/send-script.ts";
 import { listingRetentionMs } from "../schedule/retention-periods.ts";
 import { createJobList } from "./job-list.ts";
-import { beginArguments, finishArguments } from "./script-arguments.ts";
+import { beginScriptArgs, finishScriptArgs } from "./script-arguments.ts";
 import {
   acquireAndBeginJobScript,
   finishAndReleaseJobScript,
@@ -21,39 +21,44 @@ import {
  * Whether the store can combine job commands with lock requests, through scripts or its own `carriedJobCommands`. A
  * store from an older copy of this package may support neither.
  */
-export function supportsCombinedJobs(store: Store): boolean {
+export function supportsCombinedJobCommands(store: Store): boolean {
   return "carriedJobCommands" in store || !(isCronStore(store) || isCommandStore(store));
 }
 
-/** Job commands that piggyback on acquiring and releasing the lock. Check `supportsCombinedJobs` first. */
+/** Job commands that piggyback on acquiring and releasing the lock. Check `supportsCombinedJobCommands` first. */
 export function combinedJobCommands(store: Store, namespace: string, emit: Emit): CombinedJobCommands {
   if ("carriedJobCommands" in store) {
-    const nativeCommands = (store as CombinedJobStore).carriedJobCommands(store, namespace);
+    const storeCombinedCommands = (store as CombinedJobStore).carriedJobCommands(store, namespace);
     return {
-      ...nativeCommands,
+      ...storeCombinedCommands,
       acquireAndBegin: (request, ...acquireArgs) =>
-        nativeCommands.acquireAndBegin({ ...request, listedMs: listingRetentionMs(request) }, ...acquireArgs),
+        storeCombinedCommands.acquireAndBegin(
+          { ...request, listedMs: listingRetentionMs(request) },
+          ...acquireArgs,
+        ),
     };
   }
-  const scripts = createPiggybackRunner(store, namespace, emit);
+  const combinedScriptRunner = createPiggybackRunner(store, namespace, emit);
   const jobList = createJobList(store, namespace);
   return {
     async acquireAndBegin(request, ...acquireArgs) {
       const args = [
-        ...beginArguments({ ...request, fence: 0, round: 1, held: false }),
+        ...beginScriptArgs({ ...request, fence: 0, round: 1, held: false }),
         Number(request.wouldQueue),
       ];
       const keys = taskKeys(namespace, request.task);
-      const { lock, work } = await scripts.acquire(
+      const { lock, work } = await combinedScriptRunner.acquire(
         { script: acquireAndBeginJobScript, keys, args },
         ...acquireArgs,
       );
-      return { lock, work: { ...decodeBegin(work), ...(isUnlisted(work) && { isUnlisted: true }) } };
+      return { lock, work: { ...decodeBegin(work), ...(isJobUnlisted(work) && { isUnlisted: true }) } };
     },
     async finishAndRelease(request, lease, claim, options) {
       const keys = taskKeys(namespace, request.task);
-      const finishScriptCall = { script: finishAndReleaseJobScript, keys, args: finishArguments(request) };
-      const reply = decodeFinishWithRelease(await scripts.release(finishScriptCall, lease, claim, options));
+      const finishScriptCall = { script: finishAndReleaseJobScript, keys, args: finishScriptArgs(request) };
+      const reply = decodeFinishWithRelease(
+        await combinedScriptRunner.release(finishScriptCall, lease, claim, options),
+      );
       // Don't pass `options`. They're meant for the release, and would retry this write for the rest of the lease.
       await jobList.recordEnd(request, {});
       return reply;

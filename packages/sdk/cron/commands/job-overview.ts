@@ -15,32 +15,32 @@ export function createJobOverview(store: Store, namespace: string, locks?: Inspe
   const reader = createJobReader(store, namespace, locks);
   return {
     list: createJobList(store, namespace),
-    read: (names: readonly string[], limit: number, options: RunOptions) =>
-      readJobs(reader, names, limit, options),
+    read: (names: readonly string[], maxRunsPerJob: number, options: RunOptions) =>
+      readJobs(reader, names, maxRunsPerJob, options),
   };
 }
 
-/** Returns each job with its latest `limit` runs, plus its latest non-skipped run and latest finished run. */
+/** Returns each job with its latest `maxRunsPerJob` runs, plus its latest non-skipped run and latest finished run. */
 export async function readJobs(
   reader: ReturnType<typeof createJobReader>,
   names: readonly string[],
-  limit: number,
+  maxRunsPerJob: number,
   options: RunOptions,
 ): Promise<DecodedJob[]> {
-  const jobsWithRecentRuns = await reader.jobs(names, limit, options);
-  // During a long run, skipped deliveries can push that run and the previous one out of the latest `limit` entries.
+  const jobsWithRecentRuns = await reader.jobs(names, maxRunsPerJob, options);
+  // During a long run, skipped deliveries can push that run and the previous one out of the latest `maxRunsPerJob` entries.
   // Read the full history to find them: the long run still determines the job's status, and the previous one may have
   // crashed.
-  const truncatedJobs = jobsWithRecentRuns.filter(
-    ({ runs }) => runs.length === limit && !runs.some(hasRunEnded),
+  const jobsWithTruncatedHistory = jobsWithRecentRuns.filter(
+    ({ runs }) => runs.length === maxRunsPerJob && !runs.some(hasRunEnded),
   );
-  const truncatedNames = truncatedJobs.map(({ job }) => job);
-  const fullHistories = await reader.jobs(truncatedNames, TASK_LIMITS.runs.max, options);
+  const truncatedJobNames = jobsWithTruncatedHistory.map(({ job }) => job);
+  const fullHistories = await reader.jobs(truncatedJobNames, TASK_LIMITS.runs.max, options);
   return jobsWithRecentRuns.map((job) => {
-    const allRuns = fullHistories[truncatedJobs.indexOf(job)]?.runs ?? [];
-    const requiredRuns = [allRuns.find(hasRunBegun), allRuns.find(hasRunEnded)];
+    const allRuns = fullHistories[jobsWithTruncatedHistory.indexOf(job)]?.runs ?? [];
+    const runsNeededForStatus = [allRuns.find(hasRunBegun), allRuns.find(hasRunEnded)];
     const olderRuns = allRuns.filter(
-      (run) => requiredRuns.includes(run) && !job.runs.some(({ id }) => id === run.id),
+      (run) => runsNeededForStatus.includes(run) && !job.runs.some(({ id }) => id === run.id),
     );
     return { ...job, runs: [...job.runs, ...olderRuns] };
   });

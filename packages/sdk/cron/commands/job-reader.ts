@@ -4,7 +4,7 @@ import { jobKeys, jobLockName } from "../../runs/commands/redis-key-names.ts";
 import { sendScript } from "../../runs/commands/send-script.ts";
 import type { RunRecord } from "../../runs/commands/task-commands.ts";
 import {
-  createBatcher,
+  createSlotBatcher,
   createTaskReader,
   type InspectsLocks,
   type ReadTasks,
@@ -16,7 +16,7 @@ const JOBS_PER_SCRIPT = 15;
 
 export interface JobReader {
   readonly tasks: ReadTasks;
-  jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly DecodedJob[]>;
+  jobs(jobs: readonly string[], maxRunsPerJob: number, options: RunOptions): Promise<readonly DecodedJob[]>;
 }
 
 export function createJobReader(
@@ -24,19 +24,23 @@ export function createJobReader(
   namespace: string,
   locks: InspectsLocks | undefined,
 ): JobReader {
-  const readInBatches = createBatcher(store, namespace);
+  const readInBatches = createSlotBatcher(store, namespace);
   const readTasks = createTaskReader(store, namespace, locks);
   return {
     tasks: readTasks,
-    async jobs(jobs: readonly string[], limit: number, options: RunOptions): Promise<readonly DecodedJob[]> {
+    async jobs(
+      jobs: readonly string[],
+      maxRunsPerJob: number,
+      options: RunOptions,
+    ): Promise<readonly DecodedJob[]> {
       const foundJobs = await readInBatches(jobs, JOBS_PER_SCRIPT, jobLockName, async (batch) => {
         const keys = batch.flatMap((job) => jobKeys(namespace, job));
-        return decodeHistories(await sendScript(store, historyScript, keys, [limit], options), batch);
+        return decodeHistories(await sendScript(store, historyScript, keys, [maxRunsPerJob], options), batch);
       });
-      const runningRuns = foundJobs.flatMap(({ runs }) => runs.filter(({ state }) => state === "running"));
-      if (runningRuns.length === 0) return foundJobs;
-      const { found: tasks } = await readTasks(runningRuns, false, options);
-      const taskByRun = new Map(runningRuns.map((run, i) => [run, tasks[i] ?? null]));
+      const inProgressRuns = foundJobs.flatMap(({ runs }) => runs.filter(({ state }) => state === "running"));
+      if (inProgressRuns.length === 0) return foundJobs;
+      const { found: tasks } = await readTasks(inProgressRuns, false, options);
+      const taskByRun = new Map(inProgressRuns.map((run, i) => [run, tasks[i] ?? null]));
       return foundJobs.map((job) => {
         const runs = job.runs.flatMap((run) => reconcileRunState(run, taskByRun.get(run)));
         const successTimes = runs.flatMap((run) => (run.state === "succeeded" ? (run.endedAt ?? 0) : 0));

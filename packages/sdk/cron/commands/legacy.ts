@@ -8,7 +8,7 @@ import { TASK_LIMITS } from "../../runs/limits-and-validation.ts";
 /** A page scans at most 10,000 keys, which limits its cost. */
 const SCANS_PER_PAGE = 10;
 const KEYS_PER_SCAN = 1000;
-const NAMES_PER_WRITE = 100;
+const JOB_NAMES_PER_WRITE = 100;
 /** How long the progress or completion of a scan is remembered. */
 const SCAN_PROGRESS_TTL_MS = 30 * 86_400_000;
 
@@ -20,9 +20,9 @@ type ReadJobList = (
 ) => Promise<{ readonly names: readonly string[] }>;
 
 type UpdateJobList = (
-  action: string,
+  listAction: string,
   ttlMs: number,
-  values: readonly string[],
+  actionArgs: readonly string[],
   options: RunOptions,
 ) => Promise<unknown>;
 
@@ -30,8 +30,8 @@ type UpdateJobList = (
 export async function scanLegacyJobs(
   store: Store,
   namespace: string,
-  readList: ReadJobList,
-  updateList: UpdateJobList,
+  readJobList: ReadJobList,
+  updateJobList: UpdateJobList,
   startCursor: string,
   options: RunOptions,
 ): Promise<{ readonly names: readonly string[]; readonly cursor: string }> {
@@ -50,13 +50,13 @@ export async function scanLegacyJobs(
     if (cursor === "0") break;
   }
   if (foundJobs.size > 0)
-    for (const name of (await readList("", 0, -1, options)).names) foundJobs.delete(name);
+    for (const name of (await readJobList("", 0, -1, options)).names) foundJobs.delete(name);
   const names = [...foundJobs];
-  for (let i = 0; i < names.length; i += NAMES_PER_WRITE)
-    await updateList("add", TASK_LIMITS.keepForMs.max, names.slice(i, i + NAMES_PER_WRITE), options);
+  for (let i = 0; i < names.length; i += JOB_NAMES_PER_WRITE)
+    await updateJobList("add", TASK_LIMITS.keepForMs.max, names.slice(i, i + JOB_NAMES_PER_WRITE), options);
   // Save the scan's progress, unless the whole database fit in this one page. A database that small is rescanned every
   // time, which keeps the list exact.
   if (startCursor !== "0" || cursor !== "0")
-    await updateList("scanned", SCAN_PROGRESS_TTL_MS, [cursor], options);
+    await updateJobList("scanned", SCAN_PROGRESS_TTL_MS, [cursor], options);
   return { names, cursor };
 }

@@ -5,7 +5,7 @@ import { listingRetentionMs } from "../schedule/retention-periods.ts";
 export type OccurrenceTask = Extract<Task, { job: string }>;
 
 /** ARGV for `begin.lua`. */
-export function beginArguments(request: BeginAsk): (string | number)[] {
+export function beginScriptArgs(request: BeginAsk): (string | number)[] {
   const task = request.task as OccurrenceTask;
   return [
     request.fence,
@@ -29,7 +29,7 @@ export function beginArguments(request: BeginAsk): (string | number)[] {
 }
 
 /** ARGV for `finish.lua`. */
-export function finishArguments(request: FinishAsk): (string | number)[] {
+export function finishScriptArgs(request: FinishAsk): (string | number)[] {
   const task = request.task as OccurrenceTask;
   return [
     request.fence,

@@ -1,7 +1,7 @@
 import type { Store } from "../../core/index.ts";
 import { chooseNamespace } from "../../core/store/namespace.ts";
 import { checkKeepsValues } from "../../core/store/wrong-client-error.ts";
-import { keyCommands } from "../../once/commands/standalone-key-commands.ts";
+import { createKeyCommands } from "../../once/commands/standalone-key-commands.ts";
 import type { CronCommands, Task } from "../../runs/commands/task-commands.ts";
 import type { InspectsLocks } from "../../runs/commands/task-reader.ts";
 import { jobCommands } from "./job-commands.ts";
@@ -27,7 +27,7 @@ function createNamespacedCommands(
   namespace: string,
   locks: InspectsLocks | undefined,
 ): CronCommands {
-  const onceKeyCommands = keyCommands(store, namespace, locks);
+  const onceKeyCommands = createKeyCommands(store, namespace, locks);
   const cronJobCommands = jobCommands(store, namespace, locks);
   const commandsForTasks = (tasks: readonly Task[]) =>
     tasks.some((task) => "once" in task) ? onceKeyCommands : cronJobCommands;

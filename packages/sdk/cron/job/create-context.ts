@@ -1,8 +1,8 @@
 import { findPiggybackDatabase } from "../../runs/attempt/piggyback-on-lock.ts";
 import { createStoreContext, type StoreContextOptions } from "../../runs/client-context.ts";
 import { jobCommands } from "../commands/job-commands.ts";
-import { combinedJobCommands, supportsCombinedJobs } from "../commands/job-lock-piggyback.ts";
-import { combinedRequests } from "./combined-lock-requests.ts";
+import { combinedJobCommands, supportsCombinedJobCommands } from "../commands/job-lock-piggyback.ts";
+import { createCombinedRequests } from "./combined-lock-requests.ts";
 import type { JobContext } from "./separate-lock-requests.ts";
 
 /** Options for `createCron`. */
@@ -12,9 +12,12 @@ export interface CronOptions extends StoreContextOptions {}
 export function createJobContext(apiName: string, options: CronOptions): JobContext {
   const context = createStoreContext(apiName, options, jobCommands);
   const database = findPiggybackDatabase(context);
-  if (!database || !supportsCombinedJobs(database.store)) return context;
-  const commands = database.namespace.bind((name) =>
-    combinedJobCommands(database.store, name, database.emit),
+  if (!database || !supportsCombinedJobCommands(database.store)) return context;
+  const commands = database.namespace.bind((namespace) =>
+    combinedJobCommands(database.store, namespace, database.emit),
   );
-  return { ...context, combinedRequests: (plan) => combinedRequests(context, database, commands, plan) };
+  return {
+    ...context,
+    combinedRequests: (taskPlan) => createCombinedRequests(context, database, commands, taskPlan),
+  };
 }

@@ -1,7 +1,7 @@
 import type { TaskRunResult } from "../../runs/attempt/task-plan.ts";
 import { MINUTE_MS } from "../../runs/limits-and-validation.ts";
 import { decodeResult } from "../../runs/results/serialize-result.ts";
-import type { ParsedRun } from "./parse-run-options.ts";
+import type { ParsedRunOptions } from "./parse-run-options.ts";
 
 interface OccurrenceIdentity {
   readonly job: string;
@@ -77,12 +77,12 @@ type OmitJobAndOccurrence<T> = T extends unknown ? Omit<T, "job" | "occurrence">
 const DUPLICATE_WINDOW_MS = 15 * MINUTE_MS;
 
 /** @throws The failed attempt's error, if `throwOnFailure` is set. */
-export function toOutcome<T>(
+export function toDeliveryOutcome<T>(
   runResult: TaskRunResult<T>,
-  run: ParsedRun,
-  wallMs: number,
+  parsedRun: ParsedRunOptions,
+  nowEpochMs: number,
 ): OmitJobAndOccurrence<Outcome<T>> {
-  const { throwOnFailure, lateMs } = run;
+  const { throwOnFailure, lateMs } = parsedRun;
   switch (runResult.state) {
     case "ran": {
       const { result, attempt, fence, recorded, dropReason, startedAt, durationMs } = runResult;
@@ -106,7 +106,8 @@ export function toOutcome<T>(
       // An off-schedule call can match an unrelated scheduled run that succeeded. Without `scheduledAt`, a call can
       // only match a duplicate of itself.
       const isDuplicate =
-        run.occurrence.scheduledAt === undefined || Math.abs(wallMs - endedAt) < DUPLICATE_WINDOW_MS;
+        parsedRun.occurrence.scheduledAt === undefined ||
+        Math.abs(nowEpochMs - endedAt) < DUPLICATE_WINDOW_MS;
       return {
         outcome: "skipped",
         why: "succeeded",

@@ -9,10 +9,10 @@ import { FailedResponse, isUnsuccessfulResponse } from "../../runs/results/class
 import type { Missed } from "../status/missed-runs.ts";
 import { findMissedBetween, findMissedForIdRun } from "../status/on-missed-report.ts";
 import type { DeliveryOrigin } from "./delivery-origin.ts";
-import { type Outcome, toOutcome } from "./delivery-outcome.ts";
+import { type Outcome, toDeliveryOutcome } from "./delivery-outcome.ts";
 import { executeOccurrence } from "./execute-occurrence.ts";
 import { findLegacyResult } from "./legacy.ts";
-import { type ParsedRun, parseCollidingRun, parseRun } from "./parse-run-options.ts";
+import { type ParsedRunOptions, parseRunOptions, replanCollidingRun } from "./parse-run-options.ts";
 import type { CronRunOptions } from "./run-options.ts";
 import type { JobContext } from "./separate-lock-requests.ts";
 
@@ -32,16 +32,16 @@ export async function handleDelivery<T>(
   context: JobContext,
   options: CronRunOptions,
   fn: JobFunction<T>,
-  origin: DeliveryOrigin = {},
+  deliveryOrigin: DeliveryOrigin = {},
 ): Promise<Outcome<T>> {
   if (typeof fn !== "function") throw invalid("cron.run needs a function: cron.run(options, fn).");
-  const wallMs = context.clock.wall();
-  let run = parseRun(options, wallMs, origin);
+  const nowEpochMs = context.clock.wall();
+  let parsedRun = parseRunOptions(options, nowEpochMs, deliveryOrigin);
   // The CLI prints its own warning that refers to its flags.
-  if (run.isZoneGuessed && !origin.isZoneAssumed) warnGuessedZone(run);
+  if (parsedRun.isZoneGuessed && !deliveryOrigin.isZoneAssumed) warnGuessedTimeZone(parsedRun);
   const executeParsedRun = () =>
-    runTaskCall(context, run.plan, fn, (plan, wrappedFn) =>
-      runOccurrence(context, { ...run, plan }, wrappedFn),
+    runTaskCall(context, parsedRun.plan, fn, (plan, wrappedFn) =>
+      runOccurrence(context, { ...parsedRun, plan }, wrappedFn),
     );
   let runResult: TaskRunResult<T>;
   try {
@@ -50,13 +50,13 @@ export async function handleDelivery<T>(
     // A fingerprint mismatch means another trigger or expression claimed this occurrence. Errors from `fn` are returned
     // as a `TaskRunResult`, so they don't reach here.
     const isFingerprintMismatch =
-      run.fingerprint !== "" && error instanceof HoldfastError && error.code === "kind-mismatch";
+      parsedRun.fingerprint !== "" && error instanceof HoldfastError && error.code === "kind-mismatch";
     if (!isFingerprintMismatch) throw error;
-    run = parseCollidingRun(options, run, wallMs);
+    parsedRun = replanCollidingRun(options, parsedRun, nowEpochMs);
     runResult = await executeParsedRun();
   }
-  const { task } = run;
-  const outcome = { ...task, ...toOutcome(runResult, run, wallMs) };
+  const { task } = parsedRun;
+  const outcome = { ...task, ...toDeliveryOutcome(runResult, parsedRun, nowEpochMs) };
   if (outcome.outcome === "skipped") context.emit({ type: "run-skipped", task, why: outcome.why });
   if (runResult.state === "exhausted") context.emit({ type: "run-skipped", task, why: "exhausted" });
   return outcome;
@@ -64,24 +64,32 @@ export async function handleDelivery<T>(
 
 async function runOccurrence<T>(
   context: JobContext,
-  run: ParsedRun,
+  parsedRun: ParsedRunOptions,
   fn: JobFunction<T>,
 ): Promise<TaskRunResult<T>> {
-  if (run.force) await reopenOccurrence(context, run);
-  const runResult = await findLegacyResult(context, run, startRetryOptions(context, run.plan));
-  if (runResult) return runResult;
-  const scheduledMs = run.occurrence.scheduledAt;
-  const scheduledAt = scheduledMs === undefined ? undefined : new Date(scheduledMs);
-  const onBegan = (attempt: number, previousAt: number | null) =>
-    reportMissed(context, run, attempt, previousAt);
-  return executeOccurrence(context, { ...run.plan, onFirstAttempt: onBegan }, async (attempt) => {
-    const result = await fn({ ...run.task, scheduledAt, ...attempt });
-    if (isUnsuccessfulResponse(result)) throw new FailedResponse(result);
-    return result;
-  });
+  if (parsedRun.force) await reopenOccurrence(context, parsedRun);
+  const legacyResult = await findLegacyResult(
+    context,
+    parsedRun,
+    retryOptionsForStart(context, parsedRun.plan),
+  );
+  if (legacyResult) return legacyResult;
+  const scheduledEpochMs = parsedRun.occurrence.scheduledAt;
+  const scheduledAt = scheduledEpochMs === undefined ? undefined : new Date(scheduledEpochMs);
+  const onAttemptStarted = (attemptNumber: number, previousScheduledAt: number | null) =>
+    reportMissedRuns(context, parsedRun, attemptNumber, previousScheduledAt);
+  return executeOccurrence(
+    context,
+    { ...parsedRun.plan, onFirstAttempt: onAttemptStarted },
+    async (attempt) => {
+      const result = await fn({ ...parsedRun.task, scheduledAt, ...attempt });
+      if (isUnsuccessfulResponse(result)) throw new FailedResponse(result);
+      return result;
+    },
+  );
 }
 
-function warnGuessedZone({ task }: ParsedRun): void {
+function warnGuessedTimeZone({ task }: ParsedRunOptions): void {
   console.warn(
     `holdfast: the job ${JSON.stringify(task.job)} started at ${task.occurrence}, which doesn't match ` +
       "its schedule in UTC. The scheduler may use another time zone, so this is treated as a separate run. A " +
@@ -95,7 +103,7 @@ function warnGuessedZone({ task }: ParsedRun): void {
  */
 async function reopenOccurrence(
   context: RunsClientContext,
-  { task, plan, fingerprint }: ParsedRun,
+  { task, plan, fingerprint }: ParsedRunOptions,
 ): Promise<void> {
   const { commands } = context;
   if (!commands.reopen)
@@ -104,28 +112,28 @@ async function reopenOccurrence(
   // schedule.
   const precheckReply = fingerprint === "" ? undefined : await createStartRequests(context, plan).precheck();
   if (precheckReply?.state === "mismatch") throw fingerprintMismatchError(plan);
-  await commands.reopen({ ...task, force: true }, startRetryOptions(context, plan));
+  await commands.reopen({ ...task, force: true }, retryOptionsForStart(context, plan));
 }
 
-function startRetryOptions({ clock }: RunsClientContext, plan: TaskPlan): RunOptions {
-  const retryOptions = startRetryWindow(clock, plan);
-  return { ...retryOptions(), signal: plan.signal };
+function retryOptionsForStart({ clock }: RunsClientContext, taskPlan: TaskPlan): RunOptions {
+  const retryOptions = startRetryWindow(clock, taskPlan);
+  return { ...retryOptions(), signal: taskPlan.signal };
 }
 
-function reportMissed(
+function reportMissedRuns(
   context: RunsClientContext,
-  run: ParsedRun,
-  attempt: number,
-  previousAt: number | null,
+  parsedRun: ParsedRunOptions,
+  attemptNumber: number,
+  previousScheduledAt: number | null,
 ): void {
-  const { task, schedule, onMissed } = run;
-  const { scheduledAt } = run.occurrence;
+  const { task, schedule, onMissed } = parsedRun;
+  const { scheduledAt } = parsedRun.occurrence;
   if (!schedule || !onMissed) return;
   const callOnMissed = async (missedRuns: readonly Missed[]) => missedRuns.length > 0 && onMissed(missedRuns);
   if (scheduledAt === undefined)
-    context.background(findMissedForIdRun(context, task, attempt, schedule).then(callOnMissed));
-  else if (previousAt !== null)
+    context.background(findMissedForIdRun(context, task, attemptNumber, schedule).then(callOnMissed));
+  else if (previousScheduledAt !== null)
     context.background(
-      findMissedBetween(context, task.job, schedule, [previousAt, scheduledAt]).then(callOnMissed),
+      findMissedBetween(context, task.job, schedule, [previousScheduledAt, scheduledAt]).then(callOnMissed),
     );
 }

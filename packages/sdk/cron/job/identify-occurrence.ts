@@ -34,35 +34,37 @@ export interface IdentifiedDelivery {
 /** @throws HoldfastError `invalid-argument` if no occurrence is available or one is invalid. */
 export function identifyOccurrence(
   options: CronRunOptions,
-  wallMs: number,
-  origin: DeliveryOrigin = {},
+  nowEpochMs: number,
+  deliveryOrigin: DeliveryOrigin = {},
 ): IdentifiedDelivery {
   const { skewMs, missedAfterMs = 0 } = options;
   if (skewMs !== undefined) checkMs("skewMs", skewMs, 0, DAY_MS);
   if (options.occurrence !== undefined)
     return identifyExplicitOccurrence(
       options,
-      parseOccurrence(options.occurrence, wallMs + (skewMs ?? MAX_DEFAULT_SKEW_MS)),
+      parseOccurrence(options.occurrence, nowEpochMs + (skewMs ?? MAX_DEFAULT_SKEW_MS)),
     );
 
   const { declaredSchedule, firedSchedule } = parseSchedules(options, undefined);
   const schedule = firedSchedule ?? declaredSchedule;
-  if (!schedule) return identifyIntervalRun(options, wallMs);
-  const scheduledTime = deriveScheduledTime(schedule, wallMs, skewMs);
+  if (!schedule) return identifyIntervalRun(options, nowEpochMs);
+  const scheduledTime = deriveScheduledTime(schedule, nowEpochMs, skewMs);
   // A forced run is manual, so it isn't expected to match the schedule. With `mayBeLate`, a delay says nothing about
   // the scheduler's time zone.
-  if (options.force || origin.mayBeLate)
+  if (options.force || deliveryOrigin.mayBeLate)
     return { occurrence: occurrenceAt(scheduledTime), schedule, firedSchedule };
-  const lateMs = wallMs - scheduledTime;
-  const hasExplicitZone = schedule.hasOwnZone || (options.timeZone !== undefined && !origin.isZoneAssumed);
-  const guessedOccurrence = hasExplicitZone
+  const lateMs = nowEpochMs - scheduledTime;
+  const hasExplicitZone =
+    schedule.hasOwnZone || (options.timeZone !== undefined && !deliveryOrigin.isZoneAssumed);
+  const otherZoneOccurrence = hasExplicitZone
     ? undefined
-    : occurrenceInOtherZone(schedule, wallMs, scheduledTime, skewMs);
-  if (guessedOccurrence)
-    return { occurrence: guessedOccurrence, schedule, firedSchedule, lateMs, isZoneGuessed: true };
-  const overdueMs = lateMs - Math.max(MAX_TYPICAL_DELAY_MS, missedAfterMs);
+    : occurrenceInOtherZone(schedule, nowEpochMs, scheduledTime, skewMs);
+  if (otherZoneOccurrence)
+    return { occurrence: otherZoneOccurrence, schedule, firedSchedule, lateMs, isZoneGuessed: true };
+  const overdueByMs = lateMs - Math.max(MAX_TYPICAL_DELAY_MS, missedAfterMs);
   // When the clocks go back, some schedulers fire again at the repeated time, so the delay counts from then.
-  const isOffSchedule = overdueMs >= 0 && overdueMs >= msUntilTimeRepeats(scheduledTime, schedule.timeZone);
+  const isOffSchedule =
+    overdueByMs >= 0 && overdueByMs >= msUntilTimeRepeats(scheduledTime, schedule.timeZone);
   return {
     occurrence: occurrenceAt(scheduledTime),
     schedule,
@@ -71,14 +73,14 @@ export function identifyOccurrence(
   };
 }
 
-function identifyIntervalRun({ lockAtLeastForMs }: CronRunOptions, wallMs: number): IdentifiedDelivery {
+function identifyIntervalRun({ lockAtLeastForMs }: CronRunOptions, nowEpochMs: number): IdentifiedDelivery {
   if (!lockAtLeastForMs)
     throw invalid(
       "cron.run needs an occurrence, or a schedule to derive it from. For a job on a fixed interval, set " +
         "lockAtLeastForMs to slightly less than the interval.",
     );
   return {
-    occurrence: intervalJobOccurrence(wallMs),
+    occurrence: intervalJobOccurrence(nowEpochMs),
     schedule: undefined,
     firedSchedule: undefined,
     isInterval: true,

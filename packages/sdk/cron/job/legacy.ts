@@ -3,7 +3,7 @@ import type { RunOptions } from "../../core/index.ts";
 import type { TaskRunResult } from "../../runs/attempt/task-plan.ts";
 import type { RunsClientContext } from "../../runs/client-context.ts";
 import { readTaskRecord } from "../status/read-run-history.ts";
-import type { ParsedRun } from "./parse-run-options.ts";
+import type { ParsedRunOptions } from "./parse-run-options.ts";
 
 /** Durable Objects up to prerelease 6 reject the combined lock and job commands with this message. */
 export function isUnsupportedCommand(error: unknown): boolean {
@@ -16,12 +16,12 @@ export function isUnsupportedCommand(error: unknown): boolean {
  */
 export async function findLegacyResult(
   context: RunsClientContext,
-  { legacy: legacyTask, force }: ParsedRun,
+  { legacy: legacyTask, force }: ParsedRunOptions,
   options: RunOptions,
 ): Promise<TaskRunResult<never> | undefined> {
-  const record = await readTaskRecord(context, legacyTask, options);
-  if (record?.state === "running") return { state: "running" };
-  if (record?.state !== "succeeded" || force) return undefined;
-  const { attempt, endedAt, result, remembered } = record;
+  const legacyTaskRecord = await readTaskRecord(context, legacyTask, options);
+  if (legacyTaskRecord?.state === "running") return { state: "running" };
+  if (legacyTaskRecord?.state !== "succeeded" || force) return undefined;
+  const { attempt, endedAt, result, remembered } = legacyTaskRecord;
   return { state: "succeeded", now: 0, attempt, endedAt: endedAt ?? 0, result, remembered, waited: false };
 }

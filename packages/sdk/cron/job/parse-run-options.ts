@@ -13,9 +13,9 @@ import {
   MINUTE_MS,
   TASK_LIMITS,
 } from "../../runs/limits-and-validation.ts";
-import { legacyTask } from "../schedule/legacy.ts";
+import { toLegacyTask } from "../schedule/legacy.ts";
 import type { JobTask } from "../schedule/occurrence.ts";
-import { defaultKeepMs } from "../schedule/retention-periods.ts";
+import { defaultRetentionMs } from "../schedule/retention-periods.ts";
 import type { DeliveryOrigin } from "./delivery-origin.ts";
 import { type IdentifiedDelivery, identifyOccurrence } from "./identify-occurrence.ts";
 import { type CronRunOptions, JOB_OPTIONS } from "./run-options.ts";
@@ -23,13 +23,13 @@ import { type CronRunOptions, JOB_OPTIONS } from "./run-options.ts";
 const MIN_RETENTION_MS = MINUTE_MS;
 const DEFAULT_ATTEMPTS_PER_CALL = 3;
 
-interface Invocation extends IdentifiedDelivery {
+interface TriggeredDelivery extends IdentifiedDelivery {
   /** The trigger and expression that fired. Empty if the call specifies neither. */
   readonly fingerprint: string;
   readonly origin: DeliveryOrigin;
 }
 
-export interface ParsedRun extends Invocation {
+export interface ParsedRunOptions extends TriggeredDelivery {
   readonly plan: TaskPlan;
   readonly task: JobTask;
   readonly legacy: JobTask | undefined;
@@ -39,26 +39,30 @@ export interface ParsedRun extends Invocation {
 }
 
 /** @throws HoldfastError `invalid-argument` before any request. */
-export function parseRun(options: CronRunOptions, wallMs: number, origin: DeliveryOrigin): ParsedRun {
-  const input = checkKnown(options, [...JOB_OPTIONS, ...COMMON_OPTIONS], "cron.run option");
-  const job = checkJob(input.job);
-  const { onMissed, missedAfterMs } = input;
+export function parseRunOptions(
+  options: CronRunOptions,
+  nowEpochMs: number,
+  origin: DeliveryOrigin,
+): ParsedRunOptions {
+  const checkedOptions = checkKnown(options, [...JOB_OPTIONS, ...COMMON_OPTIONS], "cron.run option");
+  const job = checkJob(checkedOptions.job);
+  const { onMissed, missedAfterMs } = checkedOptions;
   checkFunction("onMissed", onMissed);
   if (missedAfterMs !== undefined)
     checkMs("missedAfterMs", missedAfterMs, TASK_LIMITS.missedAfterMs.min, TASK_LIMITS.missedAfterMs.max);
-  const delivery = identifyOccurrence(input, wallMs, origin);
+  const delivery = identifyOccurrence(checkedOptions, nowEpochMs, origin);
   const fingerprint = `${origin.trigger ?? ""} ${delivery.firedSchedule?.text ?? ""}`
     .trim()
     .slice(0, TASK_LIMITS.fingerprintLength);
-  const invocation = { ...delivery, fingerprint, origin };
+  const triggeredDelivery = { ...delivery, fingerprint, origin };
   const task = { job, occurrence: delivery.occurrence.id };
   return {
-    ...invocation,
-    plan: createRunPlan(input, task, invocation, wallMs),
+    ...triggeredDelivery,
+    plan: createRunPlan(checkedOptions, task, triggeredDelivery, nowEpochMs),
     task,
-    legacy: legacyTask(task, input.job, input.occurrence),
-    force: checkFlag("force", input.force ?? false),
-    throwOnFailure: checkFlag("throwOnFailure", input.throwOnFailure ?? true),
+    legacy: toLegacyTask(task, checkedOptions.job, checkedOptions.occurrence),
+    force: checkFlag("force", checkedOptions.force ?? false),
+    throwOnFailure: checkFlag("throwOnFailure", checkedOptions.throwOnFailure ?? true),
     onMissed,
   };
 }
@@ -67,41 +71,46 @@ export function parseRun(options: CronRunOptions, wallMs: number, origin: Delive
  * Replans a call whose scheduled time was claimed by another of the job's schedules. The new occurrence ID combines the
  * time and fingerprint.
  */
-export function parseCollidingRun(
+export function replanCollidingRun(
   options: CronRunOptions,
-  originalRun: ParsedRun,
-  wallMs: number,
-): ParsedRun {
+  originalRun: ParsedRunOptions,
+  nowEpochMs: number,
+): ParsedRunOptions {
   const occurrenceId = `${originalRun.task.occurrence} (${originalRun.fingerprint})`.slice(
     0,
     TASK_LIMITS.occurrenceLength,
   );
   const task = { ...originalRun.task, occurrence: occurrenceId };
-  return { ...originalRun, task, legacy: undefined, plan: createRunPlan(options, task, originalRun, wallMs) };
+  return {
+    ...originalRun,
+    task,
+    legacy: undefined,
+    plan: createRunPlan(options, task, originalRun, nowEpochMs),
+  };
 }
 
 function createRunPlan(
-  input: CronRunOptions,
+  runOptions: CronRunOptions,
   task: JobTask,
-  invocation: Invocation,
-  wallMs: number,
+  triggeredDelivery: TriggeredDelivery,
+  nowEpochMs: number,
 ): TaskPlan {
-  const { occurrence, schedule, fingerprint, origin } = invocation;
-  const { overlap = "skip", whenRunning = "skip", attempts, missedAfterMs } = input;
+  const { occurrence, schedule, fingerprint, origin } = triggeredDelivery;
+  const { overlap = "skip", whenRunning = "skip", attempts, missedAfterMs } = runOptions;
   const lock = checkOneOf("overlap", overlap, ["skip", "queue", "allow"]) === "allow" ? "task" : "job";
   checkOneOf("whenRunning", whenRunning, ["skip", "wait"]);
-  checkMetadata(input.metadata);
-  const { keepForMs = defaultKeepMs(schedule, occurrence.scheduledAt ?? wallMs) } = input;
-  const plan = parseTaskPlan(
+  checkMetadata(runOptions.metadata);
+  const { keepForMs = defaultRetentionMs(schedule, occurrence.scheduledAt ?? nowEpochMs) } = runOptions;
+  const baseTaskPlan = parseTaskPlan(
     task,
-    { ...input, ...intervalJobDefaults(input, invocation), keepForMs },
+    { ...runOptions, ...intervalJobDefaults(runOptions, triggeredDelivery), keepForMs },
     MIN_RETENTION_MS,
   );
-  const maxWaitRequests = input.maxRequests === undefined ? origin.maxWaitRequests : undefined;
+  const maxWaitRequests = runOptions.maxRequests === undefined ? origin.maxWaitRequests : undefined;
   return {
-    ...plan,
+    ...baseTaskPlan,
     params: {
-      ...plan.params,
+      ...baseTaskPlan.params,
       lock,
       attempts: attempts === undefined ? 0 : checkWhole("attempts", attempts, 1, TASK_LIMITS.attempts.max),
       scheduledAt: occurrence.scheduledAt ?? null,
@@ -109,22 +118,22 @@ function createRunPlan(
       timeZone: schedule?.timeZone ?? null,
       // Legacy: omit this field unless it's set, because services up to prerelease 3 reject unknown fields.
       ...(missedAfterMs !== undefined && { missedAfterMs }),
-      metadata: input.metadata ?? null,
+      metadata: runOptions.metadata ?? null,
       fingerprint,
     },
     lockName: lock === "job" ? jobLockName(task.job) : taskLock(task),
     budget: {
-      ...plan.budget,
-      waiting: maxWaitRequests ?? plan.budget.waiting,
+      ...baseTaskPlan.budget,
+      waiting: maxWaitRequests ?? baseTaskPlan.budget.waiting,
       // During an outage, retries are normally spread over the whole wait. But a wrapper's default wait is long enough
       // for another run to finish, so the retries would be minutes apart. Spread them over `JOB_START_RETRY_MS`
       // instead.
       ...(origin.waitsUntilNextTime && { outageMs: JOB_START_RETRY_MS }),
     },
-    waitMs: Math.min(plan.waitMs, maxWaitMs(invocation, wallMs)),
+    waitMs: Math.min(baseTaskPlan.waitMs, maxWaitMs(triggeredDelivery, nowEpochMs)),
     waits: { running: whenRunning === "wait", busy: overlap === "queue" },
     maxCallAttempts: attempts ?? DEFAULT_ATTEMPTS_PER_CALL,
-    backoff: checkBackoff(input.backoff),
+    backoff: checkBackoff(runOptions.backoff),
   };
 }
 
@@ -133,7 +142,7 @@ function createRunPlan(
  */
 function intervalJobDefaults(
   { lockAtLeastForMs = 0, lockAtMostForMs }: CronRunOptions,
-  { isInterval }: Invocation,
+  { isInterval }: TriggeredDelivery,
 ) {
   if (!isInterval || lockAtMostForMs !== undefined) return {};
   checkMs("lockAtLeastForMs", lockAtLeastForMs, 0, DAY_MS);
@@ -141,20 +150,23 @@ function intervalJobDefaults(
 }
 
 /** If this delivery and the next both waited, a slow job would build a backlog. */
-function maxWaitMs({ occurrence: { scheduledAt }, schedule, origin }: Invocation, wallMs: number): number {
+function maxWaitMs(
+  { occurrence: { scheduledAt }, schedule, origin }: TriggeredDelivery,
+  nowEpochMs: number,
+): number {
   if (!origin.waitsUntilNextTime || scheduledAt === undefined) return Number.POSITIVE_INFINITY;
   // A delivery can arrive early, or after later scheduled times have passed.
-  const nextScheduledAt = schedule?.after(Math.max(scheduledAt, wallMs)) ?? Number.POSITIVE_INFINITY;
-  return Math.ceil(nextScheduledAt - wallMs);
+  const nextScheduledAt = schedule?.after(Math.max(scheduledAt, nowEpochMs)) ?? Number.POSITIVE_INFINITY;
+  return Math.ceil(nextScheduledAt - nowEpochMs);
 }
 
-function checkBackoff(input: Backoff | undefined): Required<Backoff> | undefined {
-  if (input === undefined) return undefined;
+function checkBackoff(backoffOption: Backoff | undefined): Required<Backoff> | undefined {
+  if (backoffOption === undefined) return undefined;
   const {
     firstMs,
     factor = 2,
     maxMs = 60_000,
-  } = checkKnown(input, ["firstMs", "factor", "maxMs"], "backoff option");
+  } = checkKnown(backoffOption, ["firstMs", "factor", "maxMs"], "backoff option");
   checkMs("backoff.firstMs", firstMs, 0, DAY_MS);
   if (typeof factor !== "number" || !(factor >= 1 && factor <= 10))
     throw invalid("backoff.factor must be a number from 1 to 10.");

@@ -1,7 +1,7 @@
 import type { Lease } from "../../core/index.ts";
 import {
+  buildLeaseOptions,
   createStartRequests,
-  leaseOptions,
   type StartRejection,
   type StartRequests,
 } from "../../runs/attempt/start-requests.ts";
@@ -18,32 +18,35 @@ export interface TryLockResult {
 
 export interface JobRequests extends StartRequests {
   /** Returns the reason there's nothing to do, or tries to acquire the lock. */
-  arrive(isFinal: boolean): Promise<StartRejection | TryLockResult>;
+  arrive(isLastTry: boolean): Promise<StartRejection | TryLockResult>;
   tryLock(): Promise<TryLockResult>;
 }
 
 /** Without `combinedRequests`, each step of a run is a separate request. */
 export interface JobContext extends RunsClientContext {
-  readonly combinedRequests?: (plan: TaskPlan) => JobRequests;
+  readonly combinedRequests?: (taskPlan: TaskPlan) => JobRequests;
 }
 
 /** Used when lock requests can't include job commands, as with the lock service or a quorum. */
-export function separateRequests(context: RunsClientContext, plan: TaskPlan): JobRequests {
-  const requests = createStartRequests(context, plan);
+export function createSeparateRequests(context: RunsClientContext, taskPlan: TaskPlan): JobRequests {
+  const startRequests = createStartRequests(context, taskPlan);
   const tryLock = async () => ({
-    lease: await context.locks.tryAcquire(plan.lockName, leaseOptions(plan, requests.retryOptions())),
+    lease: await context.locks.tryAcquire(
+      taskPlan.lockName,
+      buildLeaseOptions(taskPlan, startRequests.retryOptions()),
+    ),
   });
   return {
-    ...requests,
+    ...startRequests,
     tryLock,
     async arrive() {
-      const reply = await requests.precheck();
-      return needsLock(reply) ? tryLock() : reply;
+      const precheckReply = await startRequests.precheck();
+      return needsLockCheck(precheckReply) ? tryLock() : precheckReply;
     },
   };
 }
 
 /** A run recorded as running may have crashed, and only the lock reveals whether it's still alive. */
-export function needsLock({ state }: StartRejection): boolean {
+export function needsLockCheck({ state }: StartRejection): boolean {
   return state === "running" || state === "busy";
 }

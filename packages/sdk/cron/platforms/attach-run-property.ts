@@ -7,6 +7,6 @@ export type WithRun<T> = T & { readonly run: ScheduledRun };
  * Adds the run to an argument, so the handler keeps its platform's signature. The property isn't enumerable, because
  * handlers log these arguments and the run holds the lease's secret owner token.
  */
-export function withRun<T extends object>(argument: T, run: ScheduledRun): WithRun<T> {
-  return Object.defineProperty(argument, "run", { value: run, configurable: true }) as WithRun<T>;
+export function attachRunProperty<T extends object>(handlerArgument: T, run: ScheduledRun): WithRun<T> {
+  return Object.defineProperty(handlerArgument, "run", { value: run, configurable: true }) as WithRun<T>;
 }

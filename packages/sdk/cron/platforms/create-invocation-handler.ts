@@ -10,7 +10,7 @@ import { type CronOptions, createJobContext } from "../job/create-context.ts";
 import type { DeliveryOrigin } from "../job/delivery-origin.ts";
 import type { Outcome } from "../job/delivery-outcome.ts";
 import { handleDelivery, type Run } from "../job/handle-delivery.ts";
-import { parseRun } from "../job/parse-run-options.ts";
+import { parseRunOptions } from "../job/parse-run-options.ts";
 import { type CronRunOptions, JOB_OPTIONS } from "../job/run-options.ts";
 import type { JobContext } from "../job/separate-lock-requests.ts";
 import {
@@ -122,7 +122,7 @@ interface PlatformSettings {
 }
 
 /** A placeholder delivery for validating options. It never runs. */
-const PLACEHOLDER_INVOCATION = { schedule: "0 0 * * *", occurrence: "any" };
+const PLACEHOLDER_RUN_OPTIONS = { schedule: "0 0 * * *", occurrence: "any" };
 
 /** One delivery, as the platform describes it. The user's options take precedence. */
 interface Invocation {
@@ -162,8 +162,8 @@ export function createInvocationHandler(
     ...(userOptions.attempts !== undefined && { backoff: { firstMs: 1000 } }),
   } as const;
   // Validate now, so mistakes don't first surface in an overnight delivery.
-  const { schedule } = parseRun(
-    { job, ...defaults, ...PLACEHOLDER_INVOCATION, ...defaultRunOptions, ...userOptions },
+  const { schedule } = parseRunOptions(
+    { job, ...defaults, ...PLACEHOLDER_RUN_OPTIONS, ...defaultRunOptions, ...userOptions },
     0,
     {},
   );
@@ -171,20 +171,20 @@ export function createInvocationHandler(
 
   return async ({ client, run, origin, stopRetryingSignal, reportedTimeLimit }, callback) => {
     let deliveryStage: DeliveryStage = enforcesTimeLimit ? "connecting" : "running";
-    const context = createContext(apiName, client, options, () => {
+    const jobContext = createContext(apiName, client, options, () => {
       if (deliveryStage === "connecting") deliveryStage = "waiting";
     });
     const timeLimit = hasCustomLimits ? undefined : (reportedTimeLimit ?? defaultLimit);
     const enforcedTimeLimit = (enforcesTimeLimit && reportedTimeLimit) || timeLimit;
     const timeLimitAbort = abortBeforeLimit(
-      context.clock,
+      jobContext.clock,
       enforcedTimeLimit,
       userOptions.signal,
       () => deliveryStage,
     );
     const { signal, stop } = combineSignals(timeLimitAbort.signal, stopRetryingSignal);
     // Like the `timeZone` option, a prefix such as `CRON_TZ=` overrides the platform's time zone.
-    const zoneOverride = run.timeZone && schedule?.hasOwnZone ? { timeZone: schedule.timeZone } : {};
+    const timeZoneOverride = run.timeZone && schedule?.hasOwnZone ? { timeZone: schedule.timeZone } : {};
     const callOptions: CronRunOptions = {
       job,
       ...defaults,
@@ -193,7 +193,7 @@ export function createInvocationHandler(
       ...(reportedTimeLimit && {
         lockAtMostForMs: maxHoldMsForLimit(reportedTimeLimit, defaultRunOptions.lockAtMostForMs, userOptions),
       }),
-      ...zoneOverride,
+      ...timeZoneOverride,
       ...userOptions,
       signal,
       throwOnFailure: false,
@@ -202,13 +202,13 @@ export function createInvocationHandler(
     // run.
     const { onMissed: _onMissed, timeZone: _timeZone, ...optionsWithoutSchedule } = callOptions;
     const { firedBy } = run;
-    const startCallback = (attempt: Run) => {
+    const startCallback = (jobRun: Run) => {
       deliveryStage = "running";
-      return callback({ ...attempt, firedBy });
+      return callback({ ...jobRun, firedBy });
     };
     try {
       const effectiveOptions = (callOptions.schedule ?? firedBy) ? callOptions : optionsWithoutSchedule;
-      const outcome = await handleDelivery(context, effectiveOptions, startCallback, {
+      const outcome = await handleDelivery(jobContext, effectiveOptions, startCallback, {
         ...origin,
         waitsUntilNextTime: userOptions.waitMs === undefined,
       });

@@ -19,14 +19,17 @@ export function fromDeno(
   job: string,
   schedule: string | DenoSchedule,
 ): Pick<CronRunOptions, "job"> & Required<Pick<CronRunOptions, "schedule" | "dialect">> {
-  const timeline = readDenoTimeline();
-  const jobName = timeline === undefined || timeline === "production" ? job : `${job}@${timeline}`;
+  const deployEnvironment = readDeployEnvironment();
+  const jobName =
+    deployEnvironment === undefined || deployEnvironment === "production"
+      ? job
+      : `${job}@${deployEnvironment}`;
   const expression = schedule && typeof schedule === "object" ? toCronExpression(schedule) : schedule;
   return { job: jobName, schedule: expression, dialect: "deno" };
 }
 
 /** The timeline on Deno Deploy: `production`, `git-branch/<name>` or `preview/<revision>`. */
-function readDenoTimeline(): string | undefined {
+function readDeployEnvironment(): string | undefined {
   const { Deno } = globalThis as {
     readonly Deno?: { readonly env: { get(name: string): string | undefined } };
   };

@@ -34,12 +34,16 @@ export function waitMsForLimit({ ms }: TimeLimit, defaultLimitMs: number): numbe
 /**
  * Returns a `lockAtMostForMs` that lasts until the platform's deadline, or as long as `maxRequests` can renew `ttlMs`.
  * If the lock expired sooner, a duplicate could start while the function is still working. It's never below
- * `defaultMs`, which the other options were validated against.
+ * `defaultMaxHoldMs`, which the other options were validated against.
  */
-export function maxHoldMsForLimit({ ms }: TimeLimit, defaultMs: number, options: CommonOptions): number {
+export function maxHoldMsForLimit(
+  { ms }: TimeLimit,
+  defaultMaxHoldMs: number,
+  options: CommonOptions,
+): number {
   const { maxRequests, ttlMs = Number.POSITIVE_INFINITY } = options;
   const maxRenewableMs = maxHoldWithinBudget(splitRequestBudget(maxRequests), ttlMs);
-  return ms > defaultMs ? Math.min(Math.ceil(ms), maxRenewableMs, DAY_MS) : defaultMs;
+  return ms > defaultMaxHoldMs ? Math.min(Math.ceil(ms), maxRenewableMs, DAY_MS) : defaultMaxHoldMs;
 }
 
 /**
@@ -54,8 +58,8 @@ export function abortBeforeLimit(
 ): ReturnType<typeof combineSignals> {
   if (limit === undefined) return combineSignals(callerSignal);
   const timeoutController = new AbortController();
-  const stopController = new AbortController();
-  sleep(clock, limit.ms - stopMarginMs(limit.ms), stopController.signal).then(
+  const timerController = new AbortController();
+  sleep(clock, limit.ms - stopMarginMs(limit.ms), timerController.signal).then(
     () => timeoutController.abort(timeLimitError(limit, getStage())),
     () => {},
   );
@@ -63,7 +67,7 @@ export function abortBeforeLimit(
   return {
     signal: combinedAbort.signal,
     stop() {
-      stopController.abort();
+      timerController.abort();
       combinedAbort.stop();
     },
   };

@@ -10,8 +10,10 @@ interface VercelGlobals {
  * the same field.
  */
 export function findVercelTimeLimit(): TimeLimit | undefined {
-  const context = (globalThis as unknown as VercelGlobals)[Symbol.for("@vercel/request-context")]?.get?.();
-  const remainingMs = new Date(context?.deadline ?? Number.NaN).getTime() - Date.now();
+  const vercelContext = (globalThis as unknown as VercelGlobals)[
+    Symbol.for("@vercel/request-context")
+  ]?.get?.();
+  const remainingMs = new Date(vercelContext?.deadline ?? Number.NaN).getTime() - Date.now();
   // This code is still running, so a past deadline isn't being enforced.
   return remainingMs > 0
     ? { ms: Math.min(remainingMs, MAX_TIMER_MS), settingName: "maxDuration" }

@@ -29,10 +29,10 @@ async function hasBearerToken(headers: Headers, secret: string | undefined): Pro
  * with quotes, Vercel sends the quotes, but a shell reading the same line strips them.
  */
 export function readSecrets(envSources: readonly object[]): string[] {
-  for (const variables of envSources) {
-    const unquotedSecret = readVariable(variables, "CRON_SECRET");
+  for (const envSource of envSources) {
+    const unquotedSecret = readVariable(envSource, "CRON_SECRET");
     if (!unquotedSecret) continue;
-    const { CRON_SECRET: rawSecret } = variables as { readonly CRON_SECRET?: unknown };
+    const { CRON_SECRET: rawSecret } = envSource as { readonly CRON_SECRET?: unknown };
     return typeof rawSecret === "string" && rawSecret.trim() !== unquotedSecret
       ? [unquotedSecret, rawSecret.trim()]
       : [unquotedSecret];

@@ -18,12 +18,15 @@ const MIN_DEFAULT_SKEW_MS = 5000;
  * @param skewMs - Default: one second per minute of the interval, from 5 to 60 seconds.
  * @throws HoldfastError `invalid-argument` if the schedule has no time in the past.
  */
-export function deriveScheduledTime(times: ScheduledTimes, nowMs: number, skewMs?: number): number {
-  const latestTime = times.atOrBefore(nowMs);
-  const nextTime = times.after(nowMs);
+export function deriveScheduledTime(scheduledTimes: ScheduledTimes, nowMs: number, skewMs?: number): number {
+  const latestTime = scheduledTimes.atOrBefore(nowMs);
+  const nextTime = scheduledTimes.after(nowMs);
   if (nextTime !== undefined) {
     const intervalMs = nextTime - (latestTime ?? Number.NEGATIVE_INFINITY);
-    if (nextTime - nowMs <= Math.min(skewMs ?? defaultSkewMs(times, nextTime, intervalMs), intervalMs / 4))
+    if (
+      nextTime - nowMs <=
+      Math.min(skewMs ?? defaultSkewMs(scheduledTimes, nextTime, intervalMs), intervalMs / 4)
+    )
       return nextTime;
   }
   if (latestTime === undefined)
@@ -32,24 +35,28 @@ export function deriveScheduledTime(times: ScheduledTimes, nowMs: number, skewMs
 }
 
 /**
- * Computes the default `skewMs` from the interval before `time` or the one after it, whichever is shorter. Otherwise,
+ * Computes the default `skewMs` from the interval before `scheduledTime` or the one after it, whichever is shorter. Otherwise,
  * with `* 9 * * *`, the long gap before 9:00 would allow so much skew that a delivery at 8:59 would count as the 9:00
  * run.
  */
-function defaultSkewMs(times: ScheduledTimes, time: number, intervalBeforeMs: number): number {
-  const intervalAfterMs = (times.after(time) ?? Number.POSITIVE_INFINITY) - time;
+function defaultSkewMs(
+  scheduledTimes: ScheduledTimes,
+  scheduledTime: number,
+  intervalBeforeMs: number,
+): number {
+  const intervalAfterMs = (scheduledTimes.after(scheduledTime) ?? Number.POSITIVE_INFINITY) - scheduledTime;
   const skewMs = Math.min(intervalBeforeMs, intervalAfterMs) / 60;
   return Math.min(Math.max(skewMs, MIN_DEFAULT_SKEW_MS), MAX_DEFAULT_SKEW_MS);
 }
 
 /**
- * Returns the scheduled time matching `reportedMs`, or `undefined` if none does. `reportedMs` may be some seconds past
+ * Returns the scheduled time matching `reportedTimestamp`, or `undefined` if none does. `reportedTimestamp` may be some seconds past
  * the scheduled time, because schedulers may include their delay in firing.
  */
-export function matchScheduledTime(schedule: Schedule, reportedMs: number): number | undefined {
-  const latestTime = schedule.atOrBefore(reportedMs);
-  if (latestTime === undefined || latestTime === reportedMs) return latestTime;
-  return deriveTriggerTime(schedule, reportedMs, 0) === latestTime ? latestTime : undefined;
+export function matchScheduledTime(schedule: Schedule, reportedTimestamp: number): number | undefined {
+  const latestTime = schedule.atOrBefore(reportedTimestamp);
+  if (latestTime === undefined || latestTime === reportedTimestamp) return latestTime;
+  return deriveTriggerTime(schedule, reportedTimestamp, 0) === latestTime ? latestTime : undefined;
 }
 
 /**
@@ -59,6 +66,6 @@ export function matchScheduledTime(schedule: Schedule, reportedMs: number): numb
 export function deriveTriggerTime({ text }: Schedule, nowMs: number, skewMs = MIN_DEFAULT_SKEW_MS): number {
   const fields = text.split(" ");
   const hasSeconds = fields.length > 5 && !text.startsWith("cron(");
-  const everyMinute = createScheduledTimes(`${hasSeconds ? fields[0] : 0} * * * * *`, "UTC", "cron");
-  return deriveScheduledTime(everyMinute, nowMs, Math.min(skewMs, MIN_DEFAULT_SKEW_MS));
+  const everyMinuteTimes = createScheduledTimes(`${hasSeconds ? fields[0] : 0} * * * * *`, "UTC", "cron");
+  return deriveScheduledTime(everyMinuteTimes, nowMs, Math.min(skewMs, MIN_DEFAULT_SKEW_MS));
 }

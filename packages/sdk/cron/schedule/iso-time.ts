@@ -15,7 +15,7 @@ const TEXTUAL_DATE_TIME =
  * Matches strings that are meant as a time: only a date, a time, and an optional zone, like the output of the `date`
  * command. A string with an extra suffix, such as `2026-11-21T02:00:00Z/eu`, is an ID instead.
  */
-const LOOKS_LIKE_TIME =
+const TIME_LIKE_PATTERN =
   /^([a-z]{2,9},? )?(\d{4}-[w\d]\d{0,2}(-\d{1,2})?|\d{1,2} [a-z]{3,9} \d{4}|[a-z]{3,9} \d{1,2}(,? \d{4})?),?[t ] ?\d{1,2}:\d\d(:\d\d([.,]\d+)?)?( ?[ap]\.?m\.?)?( ?([a-z]{1,5}|[+-]\d{1,2}(:?\d\d)?( [a-z]{1,5})?))?( \d{4})?[;,.]?$/i;
 /** Handwritten and spreadsheet dates, which are ambiguous: 1/2/2026 could be January or February. */
 const AMBIGUOUS_DATE_TIME = /^\d{1,4}[./]\d{1,2}[./]\d{1,4},? \d{1,2}:\d\d/;
@@ -30,18 +30,29 @@ export function parseTime(input: string): number | undefined {
   // A date without a time is an ID, but it must still exist.
   if (ISO_DATE.test(text) && !isValidDate(text)) throw invalidTimeError(text);
   if (TEXTUAL_DATE_TIME.test(text)) return checkTimestamp(Date.parse(text), text);
-  const parts = ISO_DATE_TIME.exec(text);
-  if (!parts) {
+  const isoMatch = ISO_DATE_TIME.exec(text);
+  if (!isoMatch) {
     if (AMBIGUOUS_DATE_TIME.test(text))
       throw invalid(`occurrence ${text} is ambiguous: write it like 2026-11-21T02:00:00Z.`);
-    if (LOOKS_LIKE_TIME.test(text))
+    if (TIME_LIKE_PATTERN.test(text))
       throw invalid(`occurrence ${text} has an unknown time format: write it like 2026-11-21T02:00:00Z.`);
     return undefined;
   }
-  const [, year, dateDash, month, day, separator, hour, minute = "00", second = "00", fraction = "", zone] =
-    parts;
+  const [
+    ,
+    year,
+    dateDash,
+    month,
+    day,
+    dateTimeSeparator,
+    hour,
+    minute = "00",
+    second = "00",
+    fraction = "",
+    zone,
+  ] = isoMatch;
   // "20261121 02" is an ID.
-  if (!dateDash && separator === " ") return undefined;
+  if (!dateDash && dateTimeSeparator === " ") return undefined;
   if (zone === undefined)
     throw invalid(`occurrence ${text} has no time zone: add Z for UTC, or an offset such as +01:00.`);
   const date = `${year}-${month}-${day}`;
@@ -55,9 +66,9 @@ export function parseTime(input: string): number | undefined {
   );
 }
 
-function checkTimestamp(ms: number, text: string): number {
-  if (Number.isNaN(ms) || ms < 0) throw invalidTimeError(text);
-  return ms;
+function checkTimestamp(timestamp: number, text: string): number {
+  if (Number.isNaN(timestamp) || timestamp < 0) throw invalidTimeError(text);
+  return timestamp;
 }
 
 function invalidTimeError(text: string): Error {

@@ -14,7 +14,7 @@ const LEGACY_TIME_PATTERN = /^\d{4}-\d\d-\d\dT\d\d:\d\d(:\d\d(\.\d+)?)?(Z|[+-]\d
  * @param job - The job as the caller passed it.
  * @param inputOccurrence - The occurrence as the caller passed it. Occurrences derived from a schedule haven't changed.
  */
-export function legacyTask(
+export function toLegacyTask(
   task: JobTask,
   job: string,
   inputOccurrence: Date | string = task.occurrence,

@@ -19,11 +19,11 @@ export interface JobTask {
  *
  * @throws HoldfastError `invalid-argument` if it's invalid or in the future.
  */
-export function parseOccurrence(input: Date | string, latestAllowedMs: number): Occurrence {
+export function parseOccurrence(input: Date | string, maxTimestamp: number): Occurrence {
   const scheduledAt = readScheduledTime(input);
   if (scheduledAt === undefined) return { id: checkOccurrenceId(input as string), scheduledAt };
   const id = new Date(scheduledAt).toISOString();
-  if (scheduledAt > latestAllowedMs)
+  if (scheduledAt > maxTimestamp)
     throw invalid(
       `occurrence ${id} is in the future according to this machine's clock; pass the run's scheduled time.`,
     );
@@ -33,9 +33,10 @@ export function parseOccurrence(input: Date | string, latestAllowedMs: number): 
 /** Returns the time in milliseconds, or `undefined` for an ID. */
 function readScheduledTime(input: unknown): number | undefined {
   if (input instanceof Date) {
-    const ms = input.getTime();
-    if (!Number.isSafeInteger(ms) || ms < 0) throw invalid("occurrence must be a valid Date after 1970.");
-    return ms;
+    const timestamp = input.getTime();
+    if (!Number.isSafeInteger(timestamp) || timestamp < 0)
+      throw invalid("occurrence must be a valid Date after 1970.");
+    return timestamp;
   }
   if (typeof input !== "string" || input.length > TASK_LIMITS.occurrenceLength)
     throw invalidOccurrenceError();
@@ -59,11 +60,11 @@ export function occurrenceAt(scheduledAt: number): Occurrence {
 }
 
 /** Processes tick at different times, so only `lockAtLeastForMs` catches duplicates. */
-export function intervalJobOccurrence(wallMs: number): Occurrence {
-  return { id: `tick ${new Date(wallMs).toISOString()}`, scheduledAt: undefined };
+export function intervalJobOccurrence(wallTimestamp: number): Occurrence {
+  return { id: `tick ${new Date(wallTimestamp).toISOString()}`, scheduledAt: undefined };
 }
 
 /** The occurrence is named after the minute, so a retried request doesn't run twice. */
-export function manualOccurrence(wallMs: number): string {
-  return `by hand ${new Date(wallMs).toISOString().slice(0, "2026-11-21T02:00".length)}Z`;
+export function manualOccurrence(wallTimestamp: number): string {
+  return `by hand ${new Date(wallTimestamp).toISOString().slice(0, "2026-11-21T02:00".length)}Z`;
 }

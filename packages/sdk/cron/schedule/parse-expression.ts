@@ -14,7 +14,7 @@ import { type CronField, translateCron, translateQuartz, WEEKDAY_FIELD } from ".
  */
 export type ScheduleDialect = "cron" | "cloudflare" | "deno" | "aws" | "quartz";
 
-export interface Dialect {
+export interface DialectRules {
   /** The field order for each supported field count. */
   readonly layouts: readonly (readonly CronField[])[];
   /** The field count, for error messages. */
@@ -51,9 +51,14 @@ const SEVEN_FIELDS: readonly CronField[] = [
   "year",
 ];
 
-const CLOUDFLARE_DENO_DIALECT: Dialect = { layouts: [FIVE_FIELDS], count: "5", quartz: true, utcOnly: true };
+const CLOUDFLARE_DENO_DIALECT: DialectRules = {
+  layouts: [FIVE_FIELDS],
+  count: "5",
+  quartz: true,
+  utcOnly: true,
+};
 
-export const DIALECTS: Readonly<Record<ScheduleDialect, Dialect>> = {
+export const DIALECTS: Readonly<Record<ScheduleDialect, DialectRules>> = {
   cron: {
     layouts: [FIVE_FIELDS, FIELDS_WITH_SECONDS],
     count: "5 (or 6, with seconds first)",
@@ -78,17 +83,17 @@ export const DIALECTS: Readonly<Record<ScheduleDialect, Dialect>> = {
 
 /** Converts the fields to a croner expression, with seconds first and the year last, if present. */
 export function toCronerExpression(
-  dialect: Dialect,
-  names: readonly CronField[],
+  dialect: DialectRules,
+  fieldNames: readonly CronField[],
   fields: readonly string[],
 ): string {
   const translatedFields = fields.map((field, i) =>
     dialect.quartz
-      ? translateQuartz(names[i] ?? "year", field.toUpperCase())
-      : translateCron(names[i] ?? "year", field),
+      ? translateQuartz(fieldNames[i] ?? "year", field.toUpperCase())
+      : translateCron(fieldNames[i] ?? "year", field),
   );
-  if (names.at(-1) !== "year") return translatedFields.join(" ");
-  const secondsPrefix = names[0] === "second" ? [] : ["0"];
+  if (fieldNames.at(-1) !== "year") return translatedFields.join(" ");
+  const secondsPrefix = fieldNames[0] === "second" ? [] : ["0"];
   return [...secondsPrefix, ...translatedFields].join(" ").replace(/^0 (.*) \*$/, "$1");
 }
 
@@ -125,13 +130,13 @@ export function readExpression(schedule: unknown, dialect: ScheduleDialect | und
   return { dialect: resolvedDialect, fields, names, timeZone: zone };
 }
 
-function getFieldNames({ layouts, count }: Dialect, fields: readonly string[]): readonly CronField[] {
-  const names = layouts.find(({ length }) => length === fields.length);
-  if (!names)
+function getFieldNames({ layouts, count }: DialectRules, fields: readonly string[]): readonly CronField[] {
+  const fieldNames = layouts.find(({ length }) => length === fields.length);
+  if (!fieldNames)
     throw invalid(
       `schedule is invalid: it has ${fields.length} field${fields.length === 1 ? "" : "s"} but needs ${count}.`,
     );
-  return names;
+  return fieldNames;
 }
 
 /**

@@ -66,13 +66,13 @@ function createSchedule(expression: CronExpression, timeZone: string): Schedule 
 }
 
 /** Returns `undefined` on failure, because a newer version may have written the schedule. */
-export function parseStoredSchedule(storedFields: {
+export function parseStoredSchedule(storedSchedule: {
   readonly schedule: string | null;
   readonly timeZone: string | null;
 }): Schedule | undefined {
-  if (storedFields.schedule === null) return undefined;
+  if (storedSchedule.schedule === null) return undefined;
   try {
-    return parseSchedule(storedFields.schedule, { timeZone: storedFields.timeZone ?? "UTC" });
+    return parseSchedule(storedSchedule.schedule, { timeZone: storedSchedule.timeZone ?? "UTC" });
   } catch {
     return undefined;
   }
@@ -136,8 +136,14 @@ function compileExpression(
  * Returns the stored form, which can be parsed without a dialect. `cron(…)` marks AWS expressions, which have a year
  * and their own rules for clock changes.
  */
-function toStoredExpression(dialect: ScheduleDialect, fields: readonly string[], text: string): string {
-  return dialect === "aws" ? `cron(${fields.join(" ")})` : text.replace(/^0 ((?:\S+ ){5}\S+)$/, "cron($1)");
+function toStoredExpression(
+  dialect: ScheduleDialect,
+  fields: readonly string[],
+  cronerExpression: string,
+): string {
+  return dialect === "aws"
+    ? `cron(${fields.join(" ")})`
+    : cronerExpression.replace(/^0 ((?:\S+ ){5}\S+)$/, "cron($1)");
 }
 
 /** Finds the invalid field by testing each one alone. The parser's own error refers to translated values. */
@@ -155,21 +161,21 @@ function describeInvalidField(
   return "its fields contradict each other";
 }
 
-/** Returns up to `maxCount` scheduled times after `afterMs`, through `throughMs`. */
+/** Returns up to `maxCount` scheduled times after `exclusiveStartTime`, through `inclusiveEndTime`. */
 export function timesBetween(
   schedule: Schedule,
-  afterMs: number,
-  throughMs: number,
+  exclusiveStartTime: number,
+  inclusiveEndTime: number,
   maxCount: number,
 ): number[] {
-  const times: number[] = [];
+  const scheduledTimes: number[] = [];
   for (
-    let time = schedule.after(afterMs);
-    time !== undefined && time <= throughMs;
-    time = schedule.after(time)
+    let scheduledTime = schedule.after(exclusiveStartTime);
+    scheduledTime !== undefined && scheduledTime <= inclusiveEndTime;
+    scheduledTime = schedule.after(scheduledTime)
   ) {
-    if (times.length === maxCount) break;
-    times.push(time);
+    if (scheduledTimes.length === maxCount) break;
+    scheduledTimes.push(scheduledTime);
   }
-  return times;
+  return scheduledTimes;
 }

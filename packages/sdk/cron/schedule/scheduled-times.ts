@@ -4,8 +4,8 @@ import { DAY_MS } from "../../runs/limits-and-validation.ts";
 // Uses croner to compute an expression's scheduled times, in milliseconds since the epoch.
 
 export interface ScheduledTimes {
-  after(ms: number): number | undefined;
-  atOrBefore(ms: number): number | undefined;
+  after(timestamp: number): number | undefined;
+  atOrBefore(timestamp: number): number | undefined;
 }
 
 /** How to handle clock changes: like cron(8), or like EventBridge, which omits skipped times and never repeats one. */
@@ -19,31 +19,40 @@ const DAYS_BEFORE_LAST_PATTERN = /^L-(\d|[12]\d|30)(W?)$/i;
  *
  * @throws Croner's error if the expression is invalid.
  */
-export function createScheduledTimes(text: string, timeZone: string, dstRule: DstRule): ScheduledTimes {
-  const fields = text.split(" ");
+export function createScheduledTimes(
+  cronExpression: string,
+  timeZone: string,
+  dstRule: DstRule,
+): ScheduledTimes {
+  const fields = cronExpression.split(" ");
   const dayFieldIndex = fields.length === 5 ? 2 : 3;
   const days = fields[dayFieldIndex]?.split(",") ?? [];
-  if (!days.some((day) => DAYS_BEFORE_LAST_PATTERN.test(day))) return cronerTimes(text, timeZone, dstRule);
+  if (!days.some((day) => DAYS_BEFORE_LAST_PATTERN.test(day)))
+    return createCronerTimes(cronExpression, timeZone, dstRule);
   // Croner can't count from the end of a month, so build one expression per month length with explicit days.
   const timesByMonthLength = new Map<number, ScheduledTimes>();
   for (const monthLength of [28, 29, 30, 31]) {
     const explicitDays = days.flatMap((day) => resolveDayOfMonth(day, monthLength)).join(",");
     if (explicitDays === "") continue;
     const expression = fields.map((field, i) => (i === dayFieldIndex ? explicitDays : field)).join(" ");
-    timesByMonthLength.set(monthLength, cronerTimes(expression, timeZone, dstRule));
+    timesByMonthLength.set(monthLength, createCronerTimes(expression, timeZone, dstRule));
   }
-  return combineByMonthLength(timesByMonthLength, cronerTimes("0 0 1 * *", timeZone, "cron"));
+  return combineByMonthLength(timesByMonthLength, createCronerTimes("0 0 1 * *", timeZone, "cron"));
 }
 
 /** Converts `L-3` to a day number, or drops it if the month is too short. Other days are unchanged. */
 function resolveDayOfMonth(day: string, monthLength: number): string[] {
-  const [, daysBefore, nearestWeekday] = DAYS_BEFORE_LAST_PATTERN.exec(day) ?? [];
-  if (daysBefore === undefined) return [day];
-  return monthLength > Number(daysBefore) ? [`${monthLength - Number(daysBefore)}${nearestWeekday}`] : [];
+  const [, daysBeforeLast, weekdaySuffix] = DAYS_BEFORE_LAST_PATTERN.exec(day) ?? [];
+  if (daysBeforeLast === undefined) return [day];
+  return monthLength > Number(daysBeforeLast)
+    ? [`${monthLength - Number(daysBeforeLast)}${weekdaySuffix}`]
+    : [];
 }
 
-function cronerTimes(text: string, timezone: string, dstRule: DstRule): ScheduledTimes {
-  const pattern = text.startsWith("@") ? text : asFixedTimes(text, dstRule === "aws");
+function createCronerTimes(cronExpression: string, timezone: string, dstRule: DstRule): ScheduledTimes {
+  const pattern = cronExpression.startsWith("@")
+    ? cronExpression
+    : asFixedTimes(cronExpression, dstRule === "aws");
   // A fixed offset is much faster than a named zone, and the Workers free plan allows 10 ms of CPU time.
   const zoneOptions = timezone === "UTC" ? { utcOffset: 0 } : { timezone };
   const cron = new Cron(pattern, {
@@ -56,13 +65,13 @@ function cronerTimes(text: string, timezone: string, dstRule: DstRule): Schedule
   // time no longer matches the pattern.
   const isSkippedByDst = (date: Date) => dstRule === "aws" && !cron.match(date);
   return {
-    after(ms) {
-      let nextRun = cron.nextRun(new Date(ms));
+    after(timestamp) {
+      let nextRun = cron.nextRun(new Date(timestamp));
       while (nextRun && isSkippedByDst(nextRun)) nextRun = cron.nextRun(nextRun);
       return nextRun?.getTime();
     },
-    atOrBefore(ms) {
-      let [previousRun] = cron.previousRuns(1, new Date(ms + 1));
+    atOrBefore(timestamp) {
+      let [previousRun] = cron.previousRuns(1, new Date(timestamp + 1));
       while (previousRun && isSkippedByDst(previousRun)) [previousRun] = cron.previousRuns(1, previousRun);
       return previousRun?.getTime();
     },
@@ -76,29 +85,29 @@ function combineByMonthLength(
   timesByMonthLength: ReadonlyMap<number, ScheduledTimes>,
   monthStarts: ScheduledTimes,
 ): ScheduledTimes {
-  function monthAt(ms: number) {
-    const start = monthStarts.atOrBefore(ms) ?? 0;
-    const end = monthStarts.after(ms) ?? Number.POSITIVE_INFINITY;
+  function monthAt(timestamp: number) {
+    const start = monthStarts.atOrBefore(timestamp) ?? 0;
+    const end = monthStarts.after(timestamp) ?? Number.POSITIVE_INFINITY;
     return { start, end, times: timesByMonthLength.get(Math.round((end - start) / DAY_MS)) };
   }
   return {
-    after(ms) {
-      let searchFromMs = ms;
+    after(timestamp) {
+      let searchStartTime = timestamp;
       for (let monthsSearched = 0; monthsSearched < MAX_MONTHS_SEARCHED; monthsSearched++) {
-        const { end, times } = monthAt(searchFromMs + 1);
-        const nextRun = times?.after(searchFromMs);
+        const { end, times } = monthAt(searchStartTime + 1);
+        const nextRun = times?.after(searchStartTime);
         if (nextRun !== undefined && nextRun < end) return nextRun;
-        searchFromMs = end - 1;
+        searchStartTime = end - 1;
       }
       return undefined;
     },
-    atOrBefore(ms) {
-      let searchToMs = ms;
+    atOrBefore(timestamp) {
+      let searchEndTime = timestamp;
       for (let monthsSearched = 0; monthsSearched < MAX_MONTHS_SEARCHED; monthsSearched++) {
-        const { start, times } = monthAt(searchToMs);
-        const previousRun = times?.atOrBefore(searchToMs);
+        const { start, times } = monthAt(searchEndTime);
+        const previousRun = times?.atOrBefore(searchEndTime);
         if (previousRun !== undefined && previousRun >= start) return previousRun;
-        searchToMs = start - 1;
+        searchEndTime = start - 1;
       }
       return undefined;
     },
@@ -109,8 +118,8 @@ function combineByMonthLength(
  * Expands steps in the time-of-day fields into lists so croner treats them as fixed times. `expandWildcards` also
  * expands asterisks.
  */
-function asFixedTimes(text: string, expandWildcards: boolean): string {
-  const fields = text.split(" ");
+function asFixedTimes(cronExpression: string, expandWildcards: boolean): string {
+  const fields = cronExpression.split(" ");
   const hourIndex = fields.length - (fields.length === 7 ? 5 : 4);
   const expandField = (field: string, i: number) =>
     expandSteps(expandWildcards ? field.replaceAll("*", i === hourIndex ? "0-23" : "0-59") : field);

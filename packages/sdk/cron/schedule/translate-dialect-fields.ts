@@ -20,9 +20,9 @@ const RANGE_STEP_PATTERN = /^(\*|[A-Z0-9]+)(?:-([A-Z0-9]+))?(?:\/(\d+))?$/;
  * Translates a Quartz, Cloudflare, Deno, or AWS field to cron(8). Weekdays become names, because these services number
  * them from 1. Wraparound ranges, such as FRI-MON, become lists. Invalid fields are left for the parser to reject.
  */
-export function translateQuartz(field: CronField, text: string): string {
+export function translateQuartz(fieldName: CronField, text: string): string {
   if (text === "?") return "*";
-  if (field === "day of week") {
+  if (fieldName === "day of week") {
     // L: the last day of the week. 6L: the last Friday of the month. 2#1: its first Monday.
     if (text === "L") return "SAT";
     const nthWeekdayMatch = /^([A-Z]{3}|[1-7])(L|#[1-5])$/.exec(text);
@@ -31,44 +31,49 @@ export function translateQuartz(field: CronField, text: string): string {
   }
   return text
     .split(",")
-    .map((part) => translateQuartzRange(field, part))
+    .map((part) => translateQuartzRange(fieldName, part))
     .join(",");
 }
 
-function translateQuartzRange(field: CronField, part: string): string {
+function translateQuartzRange(fieldName: CronField, part: string): string {
   const [, rangeStart = "", rangeEnd, stepText] = RANGE_STEP_PATTERN.exec(part) ?? [];
-  const [min, max] = FIELD_RANGES[field];
+  const [min, max] = FIELD_RANGES[fieldName];
   if (rangeStart === "*") return part;
-  const firstValue = parseFieldValue(field, rangeStart);
+  const firstValue = parseFieldValue(fieldName, rangeStart);
   const lastValue =
-    rangeEnd === undefined ? (stepText === undefined ? firstValue : max) : parseFieldValue(field, rangeEnd);
+    rangeEnd === undefined
+      ? stepText === undefined
+        ? firstValue
+        : max
+      : parseFieldValue(fieldName, rangeEnd);
   // The parser would accept weekday 0, so make invalid weekdays unparsable.
   if (!(firstValue >= min && firstValue <= max && lastValue >= min && lastValue <= max))
-    return field === WEEKDAY_FIELD ? `unknown_${part}` : part;
-  const step = Number(stepText ?? 1);
+    return fieldName === WEEKDAY_FIELD ? `unknown_${part}` : part;
+  const stepSize = Number(stepText ?? 1);
   const formatValue = (value: number) =>
-    field === "day of week" ? (WEEKDAY_NAMES[value - 1] ?? "") : String(value);
+    fieldName === "day of week" ? (WEEKDAY_NAMES[value - 1] ?? "") : String(value);
   if (firstValue === lastValue) return formatValue(firstValue);
-  if (firstValue <= lastValue && step === 1) return `${formatValue(firstValue)}-${formatValue(lastValue)}`;
-  if (firstValue === min && lastValue === max) return `*/${step}`;
-  return expandRange(firstValue, lastValue, step, [min, max]).map(formatValue).join(",") || part;
+  if (firstValue <= lastValue && stepSize === 1)
+    return `${formatValue(firstValue)}-${formatValue(lastValue)}`;
+  if (firstValue === min && lastValue === max) return `*/${stepSize}`;
+  return expandRange(firstValue, lastValue, stepSize, [min, max]).map(formatValue).join(",") || part;
 }
 
 function expandRange(
   firstValue: number,
   lastValue: number,
-  step: number,
+  stepSize: number,
   [min, max]: readonly [number, number],
 ): number[] {
   const values: number[] = [];
   const unwrappedEnd = firstValue <= lastValue ? lastValue : lastValue + max - min + 1;
-  for (let value = firstValue; step > 0 && value <= unwrappedEnd; value += step)
+  for (let value = firstValue; stepSize > 0 && value <= unwrappedEnd; value += stepSize)
     values.push(value > max ? value - max + min - 1 : value);
   return values;
 }
 
-function parseFieldValue(field: CronField, text: string): number {
-  const names = field === WEEKDAY_FIELD ? WEEKDAY_NAMES : field === "month" ? MONTH_NAMES : [];
+function parseFieldValue(fieldName: CronField, text: string): number {
+  const names = fieldName === WEEKDAY_FIELD ? WEEKDAY_NAMES : fieldName === "month" ? MONTH_NAMES : [];
   const index = names.indexOf(text);
   return index < 0 ? (/^\d+$/.test(text) ? Number(text) : Number.NaN) : index + 1;
 }
@@ -81,35 +86,38 @@ const FULL_NAME_PATTERN =
  * (node-cron), `5/15` for "from 5, every 15" (Kubernetes, Spring), and steps larger than the field's range, which match
  * once (cron(8)).
  */
-export function translateCron(field: CronField, text: string): string {
+export function translateCron(fieldName: CronField, text: string): string {
   // `+MON`: both the day and the weekday must match.
-  if (field === WEEKDAY_FIELD && text.startsWith("+")) return `+${translateCron(field, text.slice(1))}`;
-  const [min, max] = field === WEEKDAY_FIELD ? [0, 6] : FIELD_RANGES[field];
+  if (fieldName === WEEKDAY_FIELD && text.startsWith("+"))
+    return `+${translateCron(fieldName, text.slice(1))}`;
+  const [min, max] = fieldName === WEEKDAY_FIELD ? [0, 6] : FIELD_RANGES[fieldName];
   const translateStep = (part: string) => {
-    const [, rangeStart, rangeEnd, step] = RANGE_STEP_PATTERN.exec(part.toUpperCase()) ?? [];
-    if (rangeStart === undefined || step === undefined) return part;
-    if (Number(step) > max - min + 1) return rangeStart === "*" ? String(min) : rangeStart;
-    return rangeStart === "*" || rangeEnd !== undefined ? part : `${rangeStart}-${max}/${step}`;
+    const [, rangeStart, rangeEnd, stepText] = RANGE_STEP_PATTERN.exec(part.toUpperCase()) ?? [];
+    if (rangeStart === undefined || stepText === undefined) return part;
+    if (Number(stepText) > max - min + 1) return rangeStart === "*" ? String(min) : rangeStart;
+    return rangeStart === "*" || rangeEnd !== undefined ? part : `${rangeStart}-${max}/${stepText}`;
   };
   const parts = text.replace(FULL_NAME_PATTERN, (name) => name.slice(0, 3)).split(",");
-  return parts.map((part) => expandWrappingRange(field, part) ?? translateStep(part)).join(",");
+  return parts.map((part) => expandWrappingRange(fieldName, part) ?? translateStep(part)).join(",");
 }
 
 /** Returns a range such as `22-2` or `FRI-MON` as a list, and `undefined` for anything else. */
-function expandWrappingRange(field: CronField, part: string): string | undefined {
-  const [, rangeStart = "", rangeEnd = "", step = 1] = RANGE_STEP_PATTERN.exec(part.toUpperCase()) ?? [];
+function expandWrappingRange(fieldName: CronField, part: string): string | undefined {
+  const [, rangeStart = "", rangeEnd = "", stepSize = 1] = RANGE_STEP_PATTERN.exec(part.toUpperCase()) ?? [];
   // Croner reads SUN as 7 at the end of a range, and as 0 at its start.
   if (rangeEnd === "SUN") return rangeStart === "SUN" ? "SUN" : undefined;
-  const [min, max] = field === WEEKDAY_FIELD ? [0, 6] : FIELD_RANGES[field];
+  const [min, max] = fieldName === WEEKDAY_FIELD ? [0, 6] : FIELD_RANGES[fieldName];
   const parseValue = (text: string) =>
-    field === WEEKDAY_FIELD && WEEKDAY_NAMES.includes(text)
+    fieldName === WEEKDAY_FIELD && WEEKDAY_NAMES.includes(text)
       ? WEEKDAY_NAMES.indexOf(text)
-      : parseFieldValue(field, text);
+      : parseFieldValue(fieldName, text);
   const [firstValue, lastValue] = [parseValue(rangeStart), parseValue(rangeEnd)];
   // 7 is Sunday too, so `7-2` is `0-2`.
-  const isFromSunday = field === WEEKDAY_FIELD && firstValue === 7 && lastValue < firstValue;
+  const isFromSunday = fieldName === WEEKDAY_FIELD && firstValue === 7 && lastValue < firstValue;
   if (!(isFromSunday || (min <= lastValue && lastValue < firstValue && firstValue <= max))) return undefined;
   // Write weekdays as names, because stored expressions are parsed without a dialect.
-  const formatValue = (value: number) => (field === WEEKDAY_FIELD ? WEEKDAY_NAMES[value] : value);
-  return expandRange(firstValue, lastValue, Number(step), [min, max]).map(formatValue).join(",") || undefined;
+  const formatValue = (value: number) => (fieldName === WEEKDAY_FIELD ? WEEKDAY_NAMES[value] : value);
+  return (
+    expandRange(firstValue, lastValue, Number(stepSize), [min, max]).map(formatValue).join(",") || undefined
+  );
 }

@@ -11,7 +11,7 @@ import { type Schedule, timesBetween } from "./parse-schedule.ts";
 // heuristic: a real duplicate that arrives at 18:00 also runs.
 
 /** Time zones differ by multiples of this. */
-const ZONE_STEP_MS = 15 * MINUTE_MS;
+const ZONE_OFFSET_UNIT_MS = 15 * MINUTE_MS;
 /** Two days of an every-minute schedule. */
 const MAX_NEARBY_TIMES = 2 * 24 * 60;
 
@@ -46,7 +46,7 @@ function mayCollideInOtherZone(schedule: Schedule, triggerTime: number, latestSc
     if (offsetMs === -HOUR_MS) return true;
     return (
       previousTime !== undefined &&
-      offsetMs % ZONE_STEP_MS === 0 &&
+      offsetMs % ZONE_OFFSET_UNIT_MS === 0 &&
       previousTime + offsetMs >= latestScheduledAt
     );
   });

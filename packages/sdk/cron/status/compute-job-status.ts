@@ -1,7 +1,7 @@
 import type { JobHistory, RunRecord } from "../../runs/commands/task-commands.ts";
 import { DAY_MS, MAX_EARLY_START_MS } from "../../runs/limits-and-validation.ts";
 import { parseStoredSchedule, type Schedule } from "../schedule/parse-schedule.ts";
-import { allowedDelayMs, effectiveRunTime, hasStarted, showsSuccess } from "./lateness-rules.ts";
+import { allowedDelayMs, effectiveRunTime, hasStarted, indicatesSuccess } from "./lateness-rules.ts";
 
 /** A job's status. Timestamps use the server's clock. */
 export interface JobStatus {
@@ -34,12 +34,13 @@ export function jobStatus(history: JobHistory & { readonly job: string }): JobSt
   const parsedSchedule = parseStoredSchedule(history);
   const latestRun = runs.find(hasStarted);
   const runState = latestRun ? effectiveRunState(latestRun, now) : stateWithoutRuns(history);
-  const dueAt = parsedSchedule?.atOrBefore(now - allowedDelayMs(history, parsedSchedule));
+  const lastDueAt = parsedSchedule?.atOrBefore(now - allowedDelayMs(history, parsedSchedule));
   const firstUnsuccessfulAt =
     parsedSchedule && runState !== "running"
-      ? firstTimeWithoutSuccess(history, parsedSchedule, dueAt)
+      ? firstTimeWithoutSuccess(history, parsedSchedule, lastDueAt)
       : undefined;
-  const overdue = dueAt !== undefined && firstUnsuccessfulAt !== undefined && firstUnsuccessfulAt <= dueAt;
+  const overdue =
+    lastDueAt !== undefined && firstUnsuccessfulAt !== undefined && firstUnsuccessfulAt <= lastDueAt;
   return {
     job,
     schedule,
@@ -49,17 +50,20 @@ export function jobStatus(history: JobHistory & { readonly job: string }): JobSt
     nextAt: toDate(parsedSchedule?.after(now)),
     overdue,
     overdueSince: overdue ? toDate(firstUnsuccessfulAt) : null,
-    state: overdue ? stateOfDueTime(history, dueAt) : runState,
+    state: overdue ? stateOfDueTime(history, lastDueAt) : runState,
     error: findError(history),
   };
 }
 
 /** The job's latest run isn't enough, because it may be a rerun of an earlier scheduled time. */
-function stateOfDueTime({ runs, now }: JobHistory, dueAt: number): JobStatus["state"] {
-  const run = runs.find(
-    (entry) => hasStarted(entry) && effectiveRunTime(entry) >= dueAt && hasPlausibleTime(entry, now),
+function stateOfDueTime({ runs, now }: JobHistory, lastDueAt: number): JobStatus["state"] {
+  const dueRun = runs.find(
+    (historyRun) =>
+      hasStarted(historyRun) &&
+      effectiveRunTime(historyRun) >= lastDueAt &&
+      hasPlausibleTime(historyRun, now),
   );
-  return run ? effectiveRunState(run, now) : "missed";
+  return dueRun ? effectiveRunState(dueRun, now) : "missed";
 }
 
 function hasPlausibleTime(run: RunRecord, now: number): boolean {
@@ -87,30 +91,25 @@ function stateWithoutRuns({ runs, schedule, lastSucceededAt, lastFailedAt }: Job
 function firstTimeWithoutSuccess(
   history: JobHistory,
   parsedSchedule: Schedule,
-  dueAt: number | undefined,
+  lastDueAt: number | undefined,
 ): number | undefined {
   const { scheduledSince = null } = history;
   const firstScheduledAt = scheduledSince === null ? undefined : parsedSchedule.atOrBefore(scheduledSince);
-  const succeededThrough = findSucceededThrough(history);
-  if (succeededThrough === undefined) return firstScheduledAt ?? dueAt;
-  const nextScheduledAt = parsedSchedule.after(succeededThrough);
+  const successCutoffTime = findSuccessCutoff(history);
+  if (successCutoffTime === undefined) return firstScheduledAt ?? lastDueAt;
+  const nextScheduledAt = parsedSchedule.after(successCutoffTime);
   return nextScheduledAt === undefined ? undefined : Math.max(nextScheduledAt, firstScheduledAt ?? 0);
 }
 
 /** Returns the time through which successful runs cover the schedule, if any. */
-function findSucceededThrough({
-  runs,
-  lastSucceededAt,
-  succeededUntil,
-  now,
-}: JobHistory): number | undefined {
+function findSuccessCutoff({ runs, lastSucceededAt, succeededUntil, now }: JobHistory): number | undefined {
   if (lastSucceededAt === null) return undefined;
   // Legacy: prerelease 3 and earlier record when a run succeeded, but not its scheduled time (`succeededUntil`). Their
   // history entries have the scheduled time, so rely on those as far back as they go.
-  const recordedSuccessUntil =
+  const recordedSuccessCutoff =
     succeededUntil ?? Math.min(lastSucceededAt, runs.at(-1)?.startedAt ?? lastSucceededAt);
-  const successfulRuns = runs.filter((run) => showsSuccess(run) && hasPlausibleTime(run, now));
-  return Math.max(recordedSuccessUntil, ...successfulRuns.map(effectiveRunTime));
+  const successfulRuns = runs.filter((run) => indicatesSuccess(run) && hasPlausibleTime(run, now));
+  return Math.max(recordedSuccessCutoff, ...successfulRuns.map(effectiveRunTime));
 }
 
 /** Returns the job's error, or `null` if it isn't failing. */
@@ -134,6 +133,6 @@ function findError({ runs, lastSucceededAt, lastFailedAt, lastError, now }: JobH
   return failures.find(({ error }) => error)?.error ?? fallbackMessage;
 }
 
-function toDate(ms: number | null | undefined): Date | null {
-  return ms === null || ms === undefined ? null : new Date(ms);
+function toDate(timestamp: number | null | undefined): Date | null {
+  return timestamp === null || timestamp === undefined ? null : new Date(timestamp);
 }

@@ -63,6 +63,6 @@ export function effectiveRunTime({
  * Whether this entry shows a success for its `effectiveRunTime`. A delivery skipped as already succeeded counts only if
  * it has a scheduled time. With only an ID, it could be a duplicate of any earlier run.
  */
-export function showsSuccess({ state, why, scheduledAt }: RunRecord): boolean {
+export function indicatesSuccess({ state, why, scheduledAt }: RunRecord): boolean {
   return state === "succeeded" || (why === "succeeded" && scheduledAt !== null);
 }

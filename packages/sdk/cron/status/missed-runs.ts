@@ -12,7 +12,7 @@ import {
   type Schedule,
   timesBetween,
 } from "../schedule/parse-schedule.ts";
-import { allowedDelayMs, effectiveRunTime, showsSuccess } from "./lateness-rules.ts";
+import { allowedDelayMs, effectiveRunTime, indicatesSuccess } from "./lateness-rules.ts";
 
 /** A scheduled time with no successful run. */
 export interface Missed {
@@ -45,8 +45,8 @@ const MAX_CHECKED_TIMES = 1000;
 /** Maximum number of times reported by `onMissed` and `missedTimes`. */
 export const MAX_REPORTED_TIMES = 100;
 
-export async function listMissed(
-  context: RunsClientContext,
+export async function listMissedRuns(
+  clientContext: RunsClientContext,
   name: string,
   options: MissedOptions,
 ): Promise<readonly Missed[]> {
@@ -62,17 +62,22 @@ export async function listMissed(
     throw invalid('"since" must be a valid Date.');
   if (graceMs !== undefined) checkMs("graceMs", graceMs, 0, DAY_MS);
   const schedule = parseSchedule(expression, scheduleOptions);
-  const now = context.clock.wall();
-  const times = timesBetween(schedule, since.getTime() - 1, now - (graceMs ?? 0), MAX_CHECKED_TIMES + 1);
-  if (times.length > MAX_CHECKED_TIMES)
+  const now = clientContext.clock.wall();
+  const scheduledTimes = timesBetween(
+    schedule,
+    since.getTime() - 1,
+    now - (graceMs ?? 0),
+    MAX_CHECKED_TIMES + 1,
+  );
+  if (scheduledTimes.length > MAX_CHECKED_TIMES)
     throw invalid(
       `"since" is too far back: more than ${MAX_CHECKED_TIMES} runs were due after it. Pass a later date.`,
     );
-  const history = await readWholeHistory(context, job);
-  const dueUntil = now - (graceMs ?? allowedDelayMs(history, schedule));
-  const dueTimes = times.filter((scheduledTime) => scheduledTime <= dueUntil);
-  return findMissed(
-    await readOccurrenceRecords(context, job, dueTimes),
+  const history = await readWholeHistory(clientContext, job);
+  const dueCutoffTime = now - (graceMs ?? allowedDelayMs(history, schedule));
+  const dueTimes = scheduledTimes.filter((scheduledTime) => scheduledTime <= dueCutoffTime);
+  return findMissedRuns(
+    await readOccurrenceRecords(clientContext, job, dueTimes),
     groupByScheduledTime(history.runs, schedule),
   );
 }
@@ -96,25 +101,31 @@ export function groupByScheduledTime(runs: readonly RunRecord[], schedule: Sched
   return runsByTime;
 }
 
-type RecordsByTime = ReadonlyMap<number, TaskRecord | null>;
+type OccurrenceRecordsByTime = ReadonlyMap<number, TaskRecord | null>;
 
 export async function readOccurrenceRecords(
   { commands }: RunsClientContext,
   job: string,
-  times: readonly number[],
+  scheduledTimes: readonly number[],
   options: RunOptions = {},
-): Promise<RecordsByTime> {
-  const tasks = times.map((scheduledTime) => ({ job, occurrence: new Date(scheduledTime).toISOString() }));
+): Promise<OccurrenceRecordsByTime> {
+  const tasks = scheduledTimes.map((scheduledTime) => ({
+    job,
+    occurrence: new Date(scheduledTime).toISOString(),
+  }));
   const records: (TaskRecord | null)[] = [];
   // Run the scripts sequentially, because concurrent ones would all drain the report's retry budget together.
   for (const batch of chunk(tasks, TASKS_PER_SCRIPT))
     records.push(...(await commands.look({ tasks: batch, results: false }, options)).records);
-  return new Map(times.map((scheduledTime, i) => [scheduledTime, records[i] ?? null]));
+  return new Map(scheduledTimes.map((scheduledTime, i) => [scheduledTime, records[i] ?? null]));
 }
 
-export function findMissed(records: RecordsByTime, runsByTime: RunsByTime): readonly Missed[] {
-  return [...records].flatMap(([scheduledTime, record]) => {
-    const state = missedState(record, runsByTime.get(scheduledTime) ?? []);
+export function findMissedRuns(
+  recordsByTime: OccurrenceRecordsByTime,
+  runsByTime: RunsByTime,
+): readonly Missed[] {
+  return [...recordsByTime].flatMap(([scheduledTime, occurrenceRecord]) => {
+    const state = missedState(occurrenceRecord, runsByTime.get(scheduledTime) ?? []);
     const scheduledAt = new Date(scheduledTime);
     return state ? [{ occurrence: scheduledAt.toISOString(), scheduledAt, state }] : [];
   });
@@ -124,12 +135,18 @@ export function findMissed(records: RecordsByTime, runsByTime: RunsByTime): read
  * Both sources are needed: the record expires after `keepForMs` and doesn't cover runs with an ID, while the history
  * only has recent runs.
  */
-function missedState(record: TaskRecord | null, runs: readonly RunRecord[]): Missed["state"] | undefined {
-  const states = [record?.state, ...runs.map((run) => (showsSuccess(run) ? "succeeded" : run.state))];
+function missedState(
+  occurrenceRecord: TaskRecord | null,
+  runs: readonly RunRecord[],
+): Missed["state"] | undefined {
+  const runStates = [
+    occurrenceRecord?.state,
+    ...runs.map((run) => (indicatesSuccess(run) ? "succeeded" : run.state)),
+  ];
   // `unknown` is a record from a newer version. There's no way to tell whether that run was missed, so don't report it.
-  if (states.some((state) => state === "succeeded" || state === "running" || state === "unknown"))
+  if (runStates.some((state) => state === "succeeded" || state === "running" || state === "unknown"))
     return undefined;
-  return states.find((state) => state === "failed" || state === "abandoned") ?? "never";
+  return runStates.find((state) => state === "failed" || state === "abandoned") ?? "never";
 }
 
 /**
@@ -142,12 +159,12 @@ export function missedTimes(history: JobHistory): readonly Date[] {
   const oldestRun = runs.at(-1);
   if (!schedule || !oldestRun) return [];
   const deliveriesByTime = groupByScheduledTime(runs, schedule);
-  const lookbackLimitAt = Math.max(scheduledSince ?? 0, oldestRun.scheduledAt ?? oldestRun.startedAt);
+  const lookbackCutoffTime = Math.max(scheduledSince ?? 0, oldestRun.scheduledAt ?? oldestRun.startedAt);
   const missedDates: Date[] = [];
   let scheduledTime = schedule.atOrBefore(now - allowedDelayMs(history, schedule));
   while (
     scheduledTime !== undefined &&
-    scheduledTime > lookbackLimitAt &&
+    scheduledTime > lookbackCutoffTime &&
     missedDates.length < MAX_REPORTED_TIMES
   ) {
     if (!deliveriesByTime.has(scheduledTime)) missedDates.push(new Date(scheduledTime));

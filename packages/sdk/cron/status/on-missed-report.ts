@@ -7,7 +7,7 @@ import { type Schedule, timesBetween } from "../schedule/parse-schedule.ts";
 import { HISTORY_RETENTION_MS } from "../schedule/retention-periods.ts";
 import { effectiveRunTime, hasStarted } from "./lateness-rules.ts";
 import {
-  findMissed,
+  findMissedRuns,
   groupByScheduledTime,
   MAX_REPORTED_TIMES,
   type Missed,
@@ -29,46 +29,51 @@ const MAX_FAILED_TRIES = 8;
 
 /** Builds the report for a run with a scheduled time. `previousAt` is the latest earlier time with a recorded start. */
 export async function findMissedBetween(
-  context: RunsClientContext,
+  clientContext: RunsClientContext,
   job: string,
   schedule: Schedule,
   [previousAt, currentAt]: readonly [number, number],
 ): Promise<readonly Missed[]> {
-  const times = timesBetween(schedule, previousAt - 1, currentAt - 1, MAX_REPORTED_TIMES + 1);
+  const scheduledTimes = timesBetween(schedule, previousAt - 1, currentAt - 1, MAX_REPORTED_TIMES + 1);
   const retryWindow = createRetryWindow();
-  const records = await readOccurrenceRecords(context, job, times, retryWindow);
-  // Usually `times` holds only the previous run's time, and that run succeeded. Then there's no need to read the
+  const occurrenceRecords = await readOccurrenceRecords(clientContext, job, scheduledTimes, retryWindow);
+  // Usually `scheduledTimes` holds only the previous run's time, and that run succeeded. Then there's no need to read the
   // history.
-  if (findMissed(records, new Map()).length === 0) return [];
+  if (findMissedRuns(occurrenceRecords, new Map()).length === 0) return [];
 
-  const history = await readWholeHistory(context, job, retryWindow);
+  const history = await readWholeHistory(clientContext, job, retryWindow);
   const { runs, scheduledSince } = history;
-  const previousRecord = records.get(previousAt);
+  const previousOccurrenceRecord = occurrenceRecords.get(previousAt);
   const earlierRuns = runs.filter(hasStarted).filter(({ scheduledAt, startedAt }) => {
     if (scheduledAt === null || scheduledAt >= previousAt) return scheduledAt === previousAt;
     const hadThisSchedule = Math.max(scheduledAt, startedAt) >= (scheduledSince ?? 0);
     // Ignore runs that started after the run for `previousAt`. They started out of order, so they made no report.
-    return hadThisSchedule && startedAt <= (previousRecord?.startedAt ?? previousAt);
+    return hadThisSchedule && startedAt <= (previousOccurrenceRecord?.startedAt ?? previousAt);
   });
   // If the previous time has no record left, it's too old to judge and isn't reported.
-  const from = findReportStart(history, schedule, earlierRuns, previousRecord ? previousAt : previousAt + 1);
+  const from = findReportStart(
+    history,
+    schedule,
+    earlierRuns,
+    previousOccurrenceRecord ? previousAt : previousAt + 1,
+  );
   const candidateTimes = timesToReport(schedule, earlierRuns, { from, previousAt, currentAt });
-  return findMissedAmong(context, job, schedule, runs, candidateTimes, retryWindow);
+  return findMissedAmong(clientContext, job, schedule, runs, candidateTimes, retryWindow);
 }
 
 /** Builds the report for a run with an ID. The store has no scheduled time for it, so gaps come from the history. */
 export async function findMissedForIdRun(
-  context: RunsClientContext,
+  clientContext: RunsClientContext,
   { job, occurrence }: JobTask,
-  attempt: number,
+  attemptNumber: number,
   schedule: Schedule,
 ): Promise<readonly Missed[]> {
   const retryWindow = createRetryWindow();
-  const history = await readWholeHistory(context, job, retryWindow);
+  const history = await readWholeHistory(clientContext, job, retryWindow);
   const { runs, scheduledSince } = history;
   const startedRuns = runs.filter(hasStarted);
   const currentIndex = startedRuns.findIndex(
-    (run) => run.occurrence === occurrence && run.attempt === attempt,
+    (run) => run.occurrence === occurrence && run.attempt === attemptNumber,
   );
   const [currentRun, previousRun] = [startedRuns[currentIndex], startedRuns[currentIndex + 1]];
   // If the previous run had a scheduled time, this run is manual, so leave the report to the next scheduled run.
@@ -81,7 +86,7 @@ export async function findMissedForIdRun(
   const from = findReportStart(history, schedule, earlierRuns, currentAt);
   const previousAt = previousRun ? scheduledTimeOf(previousRun, schedule) : currentAt;
   const candidateTimes = timesToReport(schedule, earlierRuns, { from, previousAt, currentAt });
-  return findMissedAmong(context, job, schedule, runs, candidateTimes, retryWindow);
+  return findMissedAmong(clientContext, job, schedule, runs, candidateTimes, retryWindow);
 }
 
 /**
@@ -104,15 +109,15 @@ function timesToReport(
 }
 
 async function findMissedAmong(
-  context: RunsClientContext,
+  clientContext: RunsClientContext,
   job: string,
   schedule: Schedule,
   runs: readonly RunRecord[],
-  times: readonly number[],
+  scheduledTimes: readonly number[],
   retryWindow: RunOptions,
 ): Promise<readonly Missed[]> {
-  const records = await readOccurrenceRecords(context, job, times, retryWindow);
-  return findMissed(records, groupByScheduledTime(runs, schedule))
+  const occurrenceRecords = await readOccurrenceRecords(clientContext, job, scheduledTimes, retryWindow);
+  return findMissedRuns(occurrenceRecords, groupByScheduledTime(runs, schedule))
     .slice(0, MAX_REPORTED_TIMES)
     .sort((a, b) => +a.scheduledAt - +b.scheduledAt);
 }
@@ -135,15 +140,15 @@ function findReportStart(
   history: JobHistory,
   schedule: Schedule,
   earlierRuns: readonly RunRecord[],
-  knownStartAt: number,
+  knownStartTime: number,
 ): number {
   const timesOf = (runs: readonly RunRecord[]) => runs.map((run) => scheduledTimeOf(run, schedule));
   const reportedTimes = timesOf(earlierRuns.filter((run) => !hasCrashed(run)));
   if (reportedTimes.length > 0) return Math.max(...reportedTimes);
   return Math.min(
-    knownStartAt,
+    knownStartTime,
     ...timesOf(earlierRuns),
-    firstScheduledTime(history, schedule) ?? knownStartAt,
+    firstScheduledTime(history, schedule) ?? knownStartTime,
   );
 }
 

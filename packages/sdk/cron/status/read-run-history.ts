@@ -4,7 +4,7 @@ import type { RunsClientContext } from "../../runs/client-context.ts";
 import { newerFormatError } from "../../runs/commands/decode-replies.ts";
 import type { RunRecord, TaskRecord } from "../../runs/commands/task-commands.ts";
 import { checkJob, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
-import { legacyTask } from "../schedule/legacy.ts";
+import { toLegacyTask } from "../schedule/legacy.ts";
 import { type JobTask, parseOccurrence } from "../schedule/occurrence.ts";
 
 export async function readHistory(
@@ -17,23 +17,23 @@ export async function readHistory(
   checkWhole("limit", limit, 1, TASK_LIMITS.runs.max);
   const { runs } = await commands.history({ job, limit }, {});
   // Legacy: prerelease 1 may have stored the job under its unnormalized name.
-  const records =
+  const runRecords =
     runs.length > 0 || job === name ? runs : (await commands.history({ job: name, limit }, {})).runs;
-  return records.slice(0, limit);
+  return runRecords.slice(0, limit);
 }
 
 export async function readOccurrence(
-  context: RunsClientContext,
+  clientContext: RunsClientContext,
   job: string,
   occurrence: Date | string,
 ): Promise<TaskRecord | null> {
   const { id } = parseOccurrence(occurrence, Number.POSITIVE_INFINITY);
   const task = { job: checkJob(job), occurrence: id };
-  const record =
-    (await readTaskRecord(context, task)) ??
-    (await readTaskRecord(context, legacyTask(task, job, occurrence)));
-  if (record?.state === "unknown") throw newerFormatError();
-  return record;
+  const occurrenceRecord =
+    (await readTaskRecord(clientContext, task)) ??
+    (await readTaskRecord(clientContext, toLegacyTask(task, job, occurrence)));
+  if (occurrenceRecord?.state === "unknown") throw newerFormatError();
+  return occurrenceRecord;
 }
 
 export async function readTaskRecord(

@@ -15,7 +15,7 @@ interface ExecutionContext {
 }
 
 /** @throws HoldfastError `invalid-argument` if there's no request. */
-export function requestOf([firstArg]: readonly unknown[]): Request {
+export function getRequestArgument([firstArg]: readonly unknown[]): Request {
   const request = isRequest(firstArg) ? firstArg : (firstArg as RequestEvent | undefined)?.request;
   if (isRequest(request)) return request;
   throw invalid(
@@ -35,12 +35,12 @@ export function withRequest<Args extends unknown[]>([firstArg, ...rest]: Args, r
 }
 
 /** A Worker passes `(request, env, ctx)`. Other platforms have `waitUntil` in another argument. */
-export function platformOf(args: readonly unknown[]): PlatformContext {
-  const context = args.find(isExecutionContext);
+export function getPlatformContext(args: readonly unknown[]): PlatformContext {
+  const executionContext = args.find(isExecutionContext);
   const [, env, thirdArg] = args;
   return {
     env: isExecutionContext(thirdArg) ? (env as object) : undefined,
-    waitUntil: context && ((promise) => context.waitUntil(promise)),
+    waitUntil: executionContext && ((promise) => executionContext.waitUntil(promise)),
   };
 }
 

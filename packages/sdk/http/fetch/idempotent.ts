@@ -2,12 +2,17 @@ import type { NotInferred } from "../../runs/no-infer.ts";
 import { fixEncodingHeaders } from "../fix-encoding-headers.ts";
 import { checkHandler, createGuard } from "../idempotency-guard.ts";
 import type { IdempotentOptions } from "../idempotency-options.ts";
-import { findInnerRequest, recordResponseOrigin, supersedeClaims } from "../nested-wrappers.ts";
+import { classifyInnerRequest, recordResponseOrigin, supersedeKeyClaims } from "../nested-wrappers.ts";
 import { Problem } from "../problem-details.ts";
 import { describeBody } from "../request-head-and-body.ts";
 import { setRequestRun } from "../run.ts";
 import { copyRequest, readBodyBytes } from "./clone-request.ts";
-import { platformOf, requestOf, type WithPlainRequest, withRequest } from "./handler-arguments.ts";
+import {
+  getPlatformContext,
+  getRequestArgument,
+  type WithPlainRequest,
+  withRequest,
+} from "./handler-arguments.ts";
 import { trackHandler } from "./track-handler-response.ts";
 
 /**
@@ -52,22 +57,22 @@ export function idempotent<
   const guard = createGuard("idempotent", options as IdempotentOptions<Args>);
 
   return async function (...args) {
-    const request = requestOf(args);
+    const request = getRequestArgument(args);
     const callHandler = async () => (await handler.apply(this, args)) as Response;
     let handlerResponse: Promise<Response> | undefined;
 
-    const outcome = await guard({
+    const guardResult = await guard({
       request,
       args,
-      platform: platformOf(args),
+      platform: getPlatformContext(args),
       readBody: async ({ unread }) => describeBody(request, await readBodyBytes(request, unread)),
       argsWithCopy: async (maxBytes) => withRequest(args, await copyRequest(request, maxBytes)),
-      start(run, rules, claim) {
+      start(run, rules, keyClaim) {
         setRequestRun(request, run);
         handlerResponse = callHandler();
         return trackHandler(handlerResponse, rules, run.signal, (result) => {
-          const innerRequestKind = findInnerRequest(result, guard, request);
-          if (innerRequestKind === "a copy") supersedeClaims(claim);
+          const innerRequestKind = classifyInnerRequest(result, guard, request);
+          if (innerRequestKind === "a copy") supersedeKeyClaims(keyClaim);
           return innerRequestKind !== undefined;
         });
       },
@@ -75,13 +80,13 @@ export function idempotent<
       if (error instanceof Problem) return error.toResponse();
       throw error;
     });
-    if (outcome === "unguarded") return callHandler();
+    if (guardResult === "unguarded") return callHandler();
     const response =
-      outcome === "answered"
+      guardResult === "answered"
         ? (handlerResponse ?? callHandler()).then((resolvedResponse) =>
             fixEncodingHeaders(resolvedResponse, request.signal),
           )
-        : Promise.resolve(outcome);
+        : Promise.resolve(guardResult);
     const recordOrigin = (result: unknown) => recordResponseOrigin(result, guard, request);
     response.then(recordOrigin, recordOrigin);
     return response;

@@ -1,15 +1,15 @@
 import { isResponse } from "../../runs/results/classify-response.ts";
 import { cloneAndRetain } from "../../runs/results/clone-request-or-response.ts";
-import { asThrownSuccess } from "../../runs/results/thrown-redirect-or-404.ts";
+import { asRedirectOr404 } from "../../runs/results/thrown-redirect-or-404.ts";
 import { drainBody, isStreamingResponse } from "../body-streams.ts";
 import type { TrackedHandler } from "../handle-once.ts";
 import {
   interruptedOutcome,
+  type OutcomeToStore,
   type ResponseStorageRules,
-  type StoredOutcome,
   shouldReleaseKey,
 } from "../response-storage-rules.ts";
-import { afterBufferWindow } from "../response-timeouts.ts";
+import { waitForBufferTimeout } from "../response-timeouts.ts";
 import { readResponse, withheldResponse } from "../stored-response.ts";
 
 /** @param isFromInnerWrapper - Whether the returned or thrown value came from an inner wrapper. */
@@ -19,10 +19,10 @@ export function trackHandler(
   lostSignal: AbortSignal,
   isFromInnerWrapper: (value: unknown) => boolean,
 ): TrackedHandler {
-  const handlerResponse = handlerResult.then(responseForReturned, responseForThrown);
+  const handlerResponse = handlerResult.then(responseFromReturnValue, responseFromThrownValue);
   let isAbandoned = false;
 
-  async function chooseWhatToStore(response: Response | undefined): Promise<StoredOutcome> {
+  async function chooseWhatToStore(response: Response | undefined): Promise<OutcomeToStore> {
     if (!isResponse(response)) return interruptedOutcome(rules);
     if (shouldReleaseKey(response, rules)) return undefined;
     if (await handlerResult.then(isFromInnerWrapper, isFromInnerWrapper)) return withheldResponse(response);
@@ -34,10 +34,10 @@ export function trackHandler(
     return interruptedOutcome(rules);
   }
 
-  const markThrownResponse = (stored: StoredOutcome) =>
+  const markThrownResponse = (outcomeToStore: OutcomeToStore) =>
     handlerResult.then(
-      () => stored,
-      (): StoredOutcome => stored && { ...stored, thrown: true },
+      () => outcomeToStore,
+      (): OutcomeToStore => outcomeToStore && { ...outcomeToStore, thrown: true },
     );
 
   return {
@@ -45,7 +45,7 @@ export function trackHandler(
       .then(chooseWhatToStore)
       .then(markThrownResponse)
       .catch(() => interruptedOutcome(rules)),
-    responseDue: afterBufferWindow(handlerResponse.catch(() => {})),
+    responseDue: waitForBufferTimeout(handlerResponse.catch(() => {})),
     abandon() {
       isAbandoned = true;
     },
@@ -64,7 +64,7 @@ function copyUnlessStream(response: Response): Response {
  * Remix and React Router actions can return plain data, which is stored as JSON so that the finished work doesn't run
  * again.
  */
-function responseForReturned(returnValue: unknown): Response | undefined {
+function responseFromReturnValue(returnValue: unknown): Response | undefined {
   if (returnValue === undefined || isResponse(returnValue)) return returnValue;
   return responseForData(returnValue) ?? Response.json(returnValue);
 }
@@ -79,7 +79,7 @@ function responseForData(value: unknown): Response | undefined {
 const NEXT_HTTP_ERROR_PATTERN = /^NEXT_HTTP_ERROR_FALLBACK;(\d+)$/;
 
 /** Some frameworks let a handler respond by throwing. */
-function responseForThrown(thrownValue: unknown): Response | undefined {
+function responseFromThrownValue(thrownValue: unknown): Response | undefined {
   // A response with a URL came from `fetch`. A handler that throws one is reporting that its own request failed, not
   // responding.
   if (isResponse(thrownValue)) return thrownValue.url === "" ? thrownValue : undefined;
@@ -96,7 +96,7 @@ function responseForThrown(thrownValue: unknown): Response | undefined {
     return Response.json(body, { status });
   const [, nextStatus] = NEXT_HTTP_ERROR_PATTERN.exec(digest) ?? [];
   if (nextStatus) return new Response(null, { status: Number(nextStatus) });
-  const redirect = asThrownSuccess(thrownValue)?.stored;
+  const redirect = asRedirectOr404(thrownValue)?.stored;
   const headers = redirect?.location === undefined ? {} : { location: redirect.location };
   return redirect && new Response(null, { status: redirect.status, headers });
 }

@@ -5,8 +5,8 @@ import { isStreamingResponse } from "../body-streams.ts";
 import { fixEncodingHeaders } from "../fix-encoding-headers.ts";
 import {
   hasOwnStatus,
+  type OutcomeToStore,
   type ResponseStorageRules,
-  type StoredOutcome,
   shouldReleaseKey,
 } from "../response-storage-rules.ts";
 import {
@@ -24,8 +24,8 @@ import type { HandlerOutcome } from "./tracking/track-handler-completion.ts";
 
 // Chooses the response to store: `c.res`, unless the client got something other than the handler's response.
 
-interface StoreDecision {
-  readonly stored: StoredOutcome;
+interface StorageDecision {
+  readonly stored: OutcomeToStore;
   /** The error from reading the client's response body. */
   readonly bodyError?: unknown;
 }
@@ -39,30 +39,30 @@ interface EarlySendControl {
 /** Never rejects, because an error inside `once` would release the key. */
 export async function chooseWhatToStore(
   c: Context,
-  outcome: HandlerOutcome,
+  handlerOutcome: HandlerOutcome,
   rules: ResponseStorageRules,
   lostSignal: AbortSignal,
-  earlySend: EarlySendControl,
-): Promise<StoreDecision> {
-  const decision = await chooseResponse(c, outcome, rules, lostSignal, earlySend);
-  const hasExternalErrorStatus = hasOwnStatus(outcome.error) && !isHttpException(outcome.error);
-  return decision.stored && hasExternalErrorStatus
-    ? { ...decision, stored: { ...decision.stored, mayHaveWorked: true } }
-    : decision;
+  earlySendControl: EarlySendControl,
+): Promise<StorageDecision> {
+  const storageDecision = await chooseResponse(c, handlerOutcome, rules, lostSignal, earlySendControl);
+  const hasExternalErrorStatus = hasOwnStatus(handlerOutcome.error) && !isHttpException(handlerOutcome.error);
+  return storageDecision.stored && hasExternalErrorStatus
+    ? { ...storageDecision, stored: { ...storageDecision.stored, mayHaveWorked: true } }
+    : storageDecision;
 }
 
 async function chooseResponse(
   c: Context,
-  outcome: HandlerOutcome,
+  handlerOutcome: HandlerOutcome,
   rules: ResponseStorageRules,
   lostSignal: AbortSignal,
-  earlySend: EarlySendControl,
-): Promise<StoreDecision> {
-  if (isRefusalBeforeHandler(outcome.error)) return { stored: undefined };
-  const isHandlerResponseSent = !outcome.isPreempted && !outcome.hasRejected;
-  if (wasNothingDone(outcome, rules) && !(isHandlerResponseSent && c.res.status < 400))
+  earlySendControl: EarlySendControl,
+): Promise<StorageDecision> {
+  if (isRefusalBeforeHandler(handlerOutcome.error)) return { stored: undefined };
+  const isHandlerResponseSent = !handlerOutcome.isPreempted && !handlerOutcome.hasRejected;
+  if (failureReleasesKey(handlerOutcome, rules) && !(isHandlerResponseSent && c.res.status < 400))
     return { stored: undefined };
-  if (!isHandlerResponseSent) return { stored: await readHandlerResponse(outcome, rules, lostSignal) };
+  if (!isHandlerResponseSent) return { stored: await readHandlerResponse(handlerOutcome, rules, lostSignal) };
   // There's no response to store: either `lockRoute` lost its lock and discarded it, or nothing produced one.
   if (!c.finalized || (c.error instanceof Refusal && c.error.code === "lost"))
     return { stored: INTERRUPTED_RESPONSE };
@@ -78,10 +78,10 @@ async function chooseResponse(
     ) {
       const { bodyToSend, bodyToStore } = splitBody(
         withEndTracking(correctedResponse.body),
-        earlySend.stored,
+        earlySendControl.stored,
       );
       replaceWithCopy(c, copyResponse(correctedResponse, { body: bodyToSend, head: correctedResponse }));
-      earlySend.allow();
+      earlySendControl.allow();
       return { stored: await readResponseCopy(new Response(bodyToStore, correctedResponse), rules) };
     }
     const { stored, unread } = await readResponse(correctedResponse, rules, withEndTracking);
@@ -94,7 +94,7 @@ async function chooseResponse(
   }
 }
 
-function wasNothingDone(
+function failureReleasesKey(
   { handlerFailure, mayStillRun }: HandlerOutcome,
   rules: ResponseStorageRules,
 ): boolean {
@@ -103,11 +103,11 @@ function wasNothingDone(
 
 /** Reads the handler's response so that retries can replay it. Used when the client got a different response. */
 async function readHandlerResponse(
-  outcome: HandlerOutcome,
+  handlerOutcome: HandlerOutcome,
   options: StorageOptions,
   lostSignal: AbortSignal,
 ): Promise<StoredResponse> {
-  const { handlerResponse, isPreempted } = outcome;
+  const { handlerResponse, isPreempted } = handlerOutcome;
   // Don't store the handler's response if a middleware error is the only reason that the client didn't get it. The
   // middleware may have thrown in order to withhold the response.
   if (handlerResponse === undefined || !isPreempted) return INTERRUPTED_RESPONSE;

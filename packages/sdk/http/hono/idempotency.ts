@@ -3,21 +3,21 @@ import type { StatusCode } from "hono/utils/http-status";
 import type { OnceCall } from "../../once/options.ts";
 import { withResolvers } from "../../runs/promise-with-resolvers.ts";
 import { createGuard, type Guard } from "../idempotency-guard.ts";
-import type { RequestRules } from "../idempotency-options.ts";
-import { findInnerRequest, recordResponseOrigin } from "../nested-wrappers.ts";
-import { afterBufferWindow } from "../response-timeouts.ts";
+import type { RequestHandlingOptions } from "../idempotency-options.ts";
+import { classifyInnerRequest, recordResponseOrigin } from "../nested-wrappers.ts";
+import { waitForBufferTimeout } from "../response-timeouts.ts";
 import { type IdempotentRun, setRequestRun } from "../run.ts";
 import { withheldResponse } from "../stored-response.ts";
 import { chooseWhatToStore } from "./choose-stored-response.ts";
 import { asRefusal, dropResponse, Refusal } from "./rejection.ts";
 import { readBody } from "./request-body.ts";
-import { type DefaultStoreOptions, platformOf, type StoreOptions } from "./store-options.ts";
+import { type DefaultStoreOptions, getPlatformContext, type StoreOptions } from "./store-options.ts";
 import { readHeaders } from "./tracking/headers-after-timeout.ts";
 import { unwrapContext } from "./tracking/mounted-app-responses.ts";
 import { type HandlerTracker, trackHandler } from "./tracking/track-handler-completion.ts";
 
 /** Options for storing responses and identifying requests. */
-export type IdempotencyOptions<E extends Env = Env> = RequestRules<[c: Context<E>]> &
+export type IdempotencyOptions<E extends Env = Env> = RequestHandlingOptions<[c: Context<E>]> &
   (
     | StoreOptions<E>
     | DefaultStoreOptions<E>
@@ -64,11 +64,14 @@ export interface IdempotencyVariables {
 export function idempotency<E extends Env = Env>(
   options: IdempotencyOptions<E> = {},
 ): MiddlewareHandler<E & { Variables: IdempotencyVariables }> {
-  const guard = createGuard<[c: Context<E>]>("idempotency", options as RequestRules<[c: Context<E>]>);
+  const guard = createGuard<[c: Context<E>]>(
+    "idempotency",
+    options as RequestHandlingOptions<[c: Context<E>]>,
+  );
 
-  return async (contextOrView, next) => {
+  return async (contextOrProxy, next) => {
     try {
-      return await handleRequest(guard, unwrapContext(contextOrView) as unknown as Context<E>, next);
+      return await handleRequest(guard, unwrapContext(contextOrProxy) as unknown as Context<E>, next);
     } catch (error) {
       throw error instanceof Refusal ? error.describedBy(options.documentation) : asRefusal(error);
     }
@@ -82,13 +85,13 @@ async function handleRequest<E extends Env>(
 ): Promise<Response | undefined> {
   const typedContext = c as unknown as Context<{ Variables: IdempotencyVariables }>;
   const hadResponse = c.finalized;
-  let tracker: HandlerTracker | undefined;
-  let storeDecision: { readonly bodyError?: unknown } = {};
+  let handlerTracker: HandlerTracker | undefined;
+  let storageDecision: { readonly bodyError?: unknown } = {};
 
-  const outcome = await guard({
+  const guardResult = await guard({
     request: c.req.raw,
     args: [c],
-    platform: platformOf(c),
+    platform: getPlatformContext(c),
     enclosingRun: typedContext.get("idempotency"),
     readBody: (limits) => readBody(c, limits),
     hasResponded: () => c.finalized && !hadResponse,
@@ -96,33 +99,37 @@ async function handleRequest<E extends Env>(
       typedContext.set("idempotency", run);
       setRequestRun(c.req.raw, run);
       const inheritedHeaders = readHeaders(c);
-      tracker = trackHandler(c, next);
+      handlerTracker = trackHandler(c, next);
       const [readyToSend, responseStored] = [withResolvers(), withResolvers()];
-      const earlySend = { allow: readyToSend.resolve, stored: responseStored.promise };
-      const verdict = tracker.ended.then(async (handlerOutcome) => {
-        const isFromOtherRoute = c.finalized && findInnerRequest(c.res, guard, c.req.raw) === "another route";
+      const earlySendControl = { allow: readyToSend.resolve, stored: responseStored.promise };
+      const verdict = handlerTracker.ended.then(async (handlerOutcome) => {
+        const isFromOtherRoute =
+          c.finalized && classifyInnerRequest(c.res, guard, c.req.raw) === "another route";
         const decision = await chooseWhatToStore(
           c,
           handlerOutcome,
           { ...rules, inheritedHeaders },
           run.signal,
-          earlySend,
+          earlySendControl,
         );
-        storeDecision = decision;
+        storageDecision = decision;
         return isFromOtherRoute && decision.stored ? withheldResponse(decision.stored) : decision.stored;
       });
-      const responseDue = Promise.race([tracker.respondedEarly, afterBufferWindow(readyToSend.promise)]);
+      const responseDue = Promise.race([
+        handlerTracker.respondedEarly,
+        waitForBufferTimeout(readyToSend.promise),
+      ]);
       return { verdict, responseDue, onStored: responseStored.resolve, abandon: () => void dropResponse(c) };
     },
   });
-  if (typeof outcome !== "string") {
-    const response = c.finalized ? outcome : withUpstreamHeaders(c, outcome);
+  if (typeof guardResult !== "string") {
+    const response = c.finalized ? guardResult : withUpstreamHeaders(c, guardResult);
     recordResponseOrigin(response, guard, c.req.raw);
     return response;
   }
-  await (outcome === "unguarded" ? next() : tracker?.nextSettled);
-  if ("bodyError" in storeDecision) throw storeDecision.bodyError;
-  if (tracker && c.finalized) recordResponseOrigin(c.res, guard, c.req.raw);
+  await (guardResult === "unguarded" ? next() : handlerTracker?.nextSettled);
+  if ("bodyError" in storageDecision) throw storageDecision.bodyError;
+  if (handlerTracker && c.finalized) recordResponseOrigin(c.res, guard, c.req.raw);
   return undefined;
 }
 

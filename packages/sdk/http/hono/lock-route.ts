@@ -2,23 +2,28 @@ import type { Context, Env, MiddlewareHandler, Next } from "hono";
 import { sleep, systemClock } from "../../core/clock.ts";
 import { invalid } from "../../core/errors.ts";
 import { type Lease, LockLostError } from "../../core/index.ts";
-import { createMutexesFor } from "../../core/kinds/mutexes.ts";
+import { createMutexesForApi } from "../../core/kinds/mutexes.ts";
 import { actualLossSignal } from "../../core/lease/actual-loss-signal.ts";
 import { startCallback } from "../../core/lease/start-callback.ts";
 import type { AcquireOptions } from "../../core/mutex/index.ts";
 import { checkKnown, checkMs } from "../../core/validate-arguments.ts";
 import { withResolvers } from "../../runs/promise-with-resolvers.ts";
 import { type ConnectionOptions, createClientResolver } from "../client-resolver.ts";
-import { problemFor, responseIfDisconnected } from "../problem-details.ts";
+import { responseIfDisconnected, toHttpProblem } from "../problem-details.ts";
 import { checkTimeout, waitBriefly, withTimeout } from "../response-timeouts.ts";
 import { asRefusal, dropResponse, refusalBeforeHandler } from "./rejection.ts";
 import { sendUnderLock } from "./send-under-lock.ts";
-import { type DefaultStoreOptions, platformOf, type StoreOptions, waitUntilOf } from "./store-options.ts";
+import {
+  type DefaultStoreOptions,
+  getPlatformContext,
+  type StoreOptions,
+  waitUntilOf,
+} from "./store-options.ts";
 import { unwrapContext } from "./tracking/mounted-app-responses.ts";
 import { discardBody, isBodyInUse } from "./tracking/response-body-end.ts";
 import { type HandlerTracker, trackHandler } from "./tracking/track-handler-completion.ts";
 
-interface Settings {
+interface LockTimingOptions {
   /** Lease duration, renewed until the response ends. Range: 10 to 86,400,000 ms. Default: 30,000. */
   readonly ttlMs?: number;
   /** How long to wait for the lock. Default: 0, which immediately returns 409 with Retry-After. */
@@ -39,7 +44,7 @@ export interface RouteLocks {
 }
 
 /** Options for where locks are stored and how long they're held. */
-export type LockRouteOptions<E extends Env = Env> = Settings &
+export type LockRouteOptions<E extends Env = Env> = LockTimingOptions &
   (
     | StoreOptions<E>
     | DefaultStoreOptions<E>
@@ -105,18 +110,18 @@ export function lockRoute<E extends Env = Env>(
   const timeoutMs = checkTimeout(options.timeoutMs);
   const getLocks = createLocksResolver(options);
 
-  return async (contextOrView, next) => {
-    const c = unwrapContext(contextOrView) as unknown as Context<E & { Variables: LockRouteVariables }>;
-    const context = c as unknown as Context<E>;
+  return async (contextOrProxy, next) => {
+    const c = unwrapContext(contextOrProxy) as unknown as Context<E & { Variables: LockRouteVariables }>;
+    const appContext = c as unknown as Context<E>;
     const hadResponse = c.finalized;
-    const lockName = typeof name === "function" ? await name(context) : name;
+    const lockName = typeof name === "function" ? await name(appContext) : name;
     let lease: Lease;
     try {
-      lease = await getLocks(context).acquire(lockName, { ...acquireOptions, signal: c.req.raw.signal });
+      lease = await getLocks(appContext).acquire(lockName, { ...acquireOptions, signal: c.req.raw.signal });
     } catch (error) {
       const disconnectedResponse = responseIfDisconnected(c.req.raw, error);
       if (disconnectedResponse) return disconnectedResponse;
-      throw refusalBeforeHandler(problemFor(error, "held"));
+      throw refusalBeforeHandler(toHttpProblem(error, "held"));
     }
     const release = createReleaseOnce(c, lease);
     // An upstream timeout responded while this request was waiting. The client will retry.
@@ -133,7 +138,7 @@ export function lockRoute<E extends Env = Env>(
       dropResponse(c)
         ?.body?.cancel()
         .catch(() => {});
-      throw asRefusal(problemFor(error, "held"));
+      throw asRefusal(toHttpProblem(error, "held"));
     }
   };
 }
@@ -150,14 +155,14 @@ async function handleUnderLock(
   next: Next,
   { lease, release, timeoutMs }: HeldLock,
 ): Promise<void> {
-  let tracker: HandlerTracker;
+  let handlerTracker: HandlerTracker;
   try {
-    tracker = await startCallback(lease, () => trackHandler(c, next));
+    handlerTracker = await startCallback(lease, () => trackHandler(c, next));
   } catch (error) {
     await release();
-    throw refusalBeforeHandler(problemFor(error, "held"));
+    throw refusalBeforeHandler(toHttpProblem(error, "held"));
   }
-  const { respondedEarly, ended, nextSettled } = tracker;
+  const { respondedEarly, ended, nextSettled } = handlerTracker;
   // Used when the handler's response isn't sent under the lock. If there's no way to tell when the work ends, the lock
   // is held for `maxHoldMs`.
   async function releaseWithoutSending(): Promise<void> {
@@ -177,7 +182,7 @@ async function handleUnderLock(
     // which has now been sent.
     if ((await discardBody(handlerResponse, actualLossSignal(lease))) !== "cancelled") await release();
   }
-  const outcome = await withTimeout(timeoutMs, Promise.race([respondedEarly, ended])).catch(
+  const handlerOutcome = await withTimeout(timeoutMs, Promise.race([respondedEarly, ended])).catch(
     (error: unknown) => {
       void releaseWithoutSending();
       throw asRefusal(error);
@@ -185,13 +190,13 @@ async function handleUnderLock(
   );
   // The client already has a response. Don't await the release, because an upstream `idempotency` can copy the
   // handler's response only after this middleware returns.
-  if (!outcome || outcome.isPreempted) {
+  if (!handlerOutcome || handlerOutcome.isPreempted) {
     void releaseWithoutSending();
     return nextSettled;
   }
   // In these cases, the response can't be sent under the lock. The last case happens when an upstream timeout returns
   // after the handler: Hono sends the handler's response immediately, so `c.res` is already taken.
-  if (outcome.hasRejected || outcome.mayStillRun || isBodyInUse(c.res)) {
+  if (handlerOutcome.hasRejected || handlerOutcome.mayStillRun || isBodyInUse(c.res)) {
     await waitBriefly(releaseWithoutSending());
     return nextSettled;
   }
@@ -210,9 +215,9 @@ function createLocksResolver<E extends Env>(options: LockRouteOptions<E>): (c: C
     const getClient = createClientResolver(
       "lockRoute",
       options as ConnectionOptions<[c: Context<E>]>,
-      createMutexesFor,
+      createMutexesForApi,
     );
-    return (c) => getClient([c], platformOf(c));
+    return (c) => getClient([c], getPlatformContext(c));
   }
   const { locks } = options;
   if (typeof locks === "function") return locks;

@@ -20,7 +20,7 @@ export type DefaultStoreOptions<E extends Env> = Omit<ConnectionOptions<[c: Cont
   readonly store?: never;
 };
 
-export function platformOf(c: Context): PlatformContext {
+export function getPlatformContext(c: Context): PlatformContext {
   // Outside Workers, `c.env` holds server objects instead of environment variables.
   return { env: isWorkerd() ? c.env : undefined, waitUntil: waitUntilOf(c) };
 }

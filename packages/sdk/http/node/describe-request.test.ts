@@ -1,6 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import { expect, it } from "vitest";
-import { fingerprintsOf } from "../request-fingerprint.ts";
+import { computeFingerprints } from "../request-fingerprint.ts";
 import { describeParsedBody, type ParsedRequest } from "./describe-request.ts";
 
 const FORM = "multipart/form-data; boundary=x";
@@ -39,6 +39,6 @@ it.each<[string, string, ParsedRequest, string]>([
     const head = { method: "POST", url: "http://localhost/", headers, signal: new AbortController().signal };
     const request = { readableDidRead: true } as IncomingMessage;
     const body = await describeParsedBody(request, head, parsed, { unread: 100, parsed: 100 });
-    expect((await fingerprintsOf(head, ["content-type"], body)).exact).toEqual([stored]);
+    expect((await computeFingerprints(head, ["content-type"], body)).exact).toEqual([stored]);
   },
 );

@@ -46,26 +46,26 @@ export function toRequestHead(
  */
 export async function describeParsedBody(
   request: IncomingMessage,
-  head: RequestHead,
+  requestHead: RequestHead,
   { body: parsedBody, file, files }: ParsedRequest,
   limits: BodyLimits,
 ): Promise<RequestBody> {
-  const hasBody = declaresBody(head);
+  const hasBody = declaresBody(requestHead);
   // `parsed` can be set even if nothing was parsed: Express 4 sets `{}` if no parser handles the body, and a Fastify
   // parser may pass the request stream through.
   const isBodyParsed = parsedBody !== request && !isEmptyBody(parsedBody);
   const isBodyUnread =
     hasBody && !isBodyParsed && request.readableFlowing === null && !request.readableDidRead;
   const maxBytes = isBodyUnread ? limits.unread : limits.parsed;
-  const contentLength = Number(head.headers.get("content-length"));
+  const contentLength = Number(requestHead.headers.get("content-length"));
   if (contentLength > maxBytes) throw bodyTooLargeProblem(maxBytes);
-  if (isBodyUnread) return describeBody(head, await peekBody(request, maxBytes, head.signal));
+  if (isBodyUnread) return describeBody(requestHead, await peekBody(request, maxBytes, requestHead.signal));
   const bytes =
     parsedBody instanceof Uint8Array
       ? new Uint8Array(parsedBody)
       : new TextEncoder().encode(bodyToText(parsedBody));
   if (contentLength === 0 && hasBody && bytes.length > maxBytes) throw bodyTooLargeProblem(maxBytes);
-  if (!isMultipart(head)) return { bytes };
+  if (!isMultipart(requestHead)) return { bytes };
   return { bytes: new Uint8Array(), fields: [bodyToText(parsedBody), ...describeUploads([file, files])] };
 }
 

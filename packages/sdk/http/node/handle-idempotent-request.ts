@@ -35,12 +35,12 @@ export async function handleOnNode<Args extends readonly [ParsedRequest, object]
 ): Promise<unknown> {
   const [parsedRequest, frameworkResponse] = args;
   const requestHead = toRequestHead(request, parsedRequest.originalUrl ?? request.url ?? "/", response);
-  const output = bindOutputMethods(response);
+  const outputMethods = bindOutputMethods(response);
   const handlerStarted = withResolvers<unknown>();
   let trackedHandler: TrackedNodeHandler | undefined;
 
   async function respond(): Promise<unknown> {
-    const outcome = await guard({
+    const guardResult = await guard({
       request: requestHead,
       args,
       platform: {},
@@ -52,7 +52,7 @@ export async function handleOnNode<Args extends readonly [ParsedRequest, object]
         const inheritedHeaders = toHeaders(Object.entries(headers));
         trackedHandler = trackHandler(
           { request, response, given: frameworkResponse, callHandler, hasTimedOut },
-          output,
+          outputMethods,
           { ...rules, inheritedHeaders },
           run.signal,
         );
@@ -66,11 +66,11 @@ export async function handleOnNode<Args extends readonly [ParsedRequest, object]
       trackedHandler?.release();
       throw error;
     });
-    if (outcome === "unguarded") return callHandler(frameworkResponse, (_, next) => next());
-    if (outcome !== "answered") {
-      const responseData = await bufferResponse(outcome, headers);
+    if (guardResult === "unguarded") return callHandler(frameworkResponse, (_, next) => next());
+    if (guardResult !== "answered") {
+      const responseData = await bufferResponse(guardResult, headers);
       if (!response.headersSent)
-        (trackedHandler ? sendInsteadOfHandler : sendResponse)(response, output, responseData);
+        (trackedHandler ? sendInsteadOfHandler : sendResponse)(response, outputMethods, responseData);
     }
     trackedHandler?.release();
     return trackedHandler?.result;

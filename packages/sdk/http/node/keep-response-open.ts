@@ -9,7 +9,7 @@ import { overrideMembers } from "./patch-response-object.ts";
 
 const END_EVENTS = ["finish", "close"];
 
-export interface OpenResponse {
+export interface KeptOpenResponse {
   /** Whether the connection closed without the handler knowing. */
   isDisconnected(): boolean;
   /**
@@ -22,7 +22,7 @@ export interface OpenResponse {
 }
 
 /** Must be called before the handler. */
-export function keepResponseOpen(response: ServerResponse, onDisconnect: () => void): OpenResponse {
+export function keepResponseOpen(response: ServerResponse, onDisconnect: () => void): KeptOpenResponse {
   const upstreamListeners = new Set(END_EVENTS.flatMap((event) => response.rawListeners(event)));
   const emit = response.emit.bind(response) as (event: string, ...args: unknown[]) => boolean;
   const deferredEvents = new Set<string>();
@@ -30,14 +30,14 @@ export function keepResponseOpen(response: ServerResponse, onDisconnect: () => v
   let isStopped = false;
   let notifyCloseCheck = () => {};
 
-  function notifyListeners(event: string, group: "in front" | "handler"): void {
+  function notifyListeners(event: string, listenerGroup: "in front" | "handler"): void {
     for (const listener of response.rawListeners(event))
-      if (upstreamListeners.has(listener) === (group === "in front")) listener.call(response);
+      if (upstreamListeners.has(listener) === (listenerGroup === "in front")) listener.call(response);
   }
 
   function hideCloseFromHandler(): void {
     deferredEvents.add("close");
-    restoreClosedState ??= fakeOpenState(response, () => notifyCloseCheck());
+    restoreClosedState ??= simulateOpenResponse(response, () => notifyCloseCheck());
     // Wake any stream that's waiting for `drain`, because a closed connection never emits it.
     emit("drain");
     onDisconnect();
@@ -77,7 +77,7 @@ export function keepResponseOpen(response: ServerResponse, onDisconnect: () => v
  *
  * @param onClosedStateRead - Called when any code checks whether the response is closed.
  */
-function fakeOpenState(response: ServerResponse, onClosedStateRead: () => void): () => void {
+function simulateOpenResponse(response: ServerResponse, onClosedStateRead: () => void): () => void {
   // Provide a stand-in socket that isn't closed, because Express watches the socket while it sends a file.
   const socket = new Socket();
   const openState = {

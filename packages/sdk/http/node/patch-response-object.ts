@@ -1,27 +1,27 @@
 import { ServerResponse } from "node:http";
 
 /** Overrides an object's members, including getters. Returns a function that restores them. */
-export function overrideMembers(target: object, overrides: object): () => void {
+export function overrideMembers(patchedObject: object, overrides: object): () => void {
   const originalDescriptors = Object.keys(overrides).map(
-    (key) => [key, Object.getOwnPropertyDescriptor(target, key)] as const,
+    (key) => [key, Object.getOwnPropertyDescriptor(patchedObject, key)] as const,
   );
-  Object.defineProperties(target, Object.getOwnPropertyDescriptors(overrides));
+  Object.defineProperties(patchedObject, Object.getOwnPropertyDescriptors(overrides));
   return () => {
     for (const [key, descriptor] of originalDescriptors)
-      if (descriptor) Object.defineProperty(target, key, descriptor);
-      else Reflect.deleteProperty(target, key);
+      if (descriptor) Object.defineProperty(patchedObject, key, descriptor);
+      else Reflect.deleteProperty(patchedObject, key);
   };
 }
 
-export function createScratchResponse(target: ServerResponse): ServerResponse {
-  const scratchResponse = new ServerResponse(target.req);
-  scratchResponse.statusCode = target.statusCode;
-  for (const [name, value] of headersOf(target)) scratchResponse.setHeader(name, value);
+export function createScratchResponse(realResponse: ServerResponse): ServerResponse {
+  const scratchResponse = new ServerResponse(realResponse.req);
+  scratchResponse.statusCode = realResponse.statusCode;
+  for (const [name, value] of headersOf(realResponse)) scratchResponse.setHeader(name, value);
   return scratchResponse;
 }
 
-export function headersOf(target: ServerResponse) {
-  return Object.entries(target.getHeaders()).flatMap(([name, value]) =>
+export function headersOf(realResponse: ServerResponse) {
+  return Object.entries(realResponse.getHeaders()).flatMap(([name, value]) =>
     value === undefined || name.startsWith(":") ? [] : [[name, value] as const],
   );
 }
@@ -33,10 +33,10 @@ const HEADER_METHODS = [
 
 /** Redirects the app's status and header access to `scratchResponse`. Returns an undo function. */
 export function redirectToScratchResponse(
-  target: ServerResponse,
+  realResponse: ServerResponse,
   scratchResponse: ServerResponse,
 ): () => void {
-  return overrideMembers(target, {
+  return overrideMembers(realResponse, {
     ...Object.fromEntries(
       HEADER_METHODS.map((name) => [name, Reflect.get(scratchResponse, name).bind(scratchResponse)]),
     ),

@@ -10,18 +10,18 @@ import { isBodyComplete } from "./preserve-request-body.ts";
  */
 export function peekBody(request: IncomingMessage, maxBytes: number, signal: AbortSignal): Promise<Bytes> {
   const chunks: Buffer[] = [];
-  let bodyBytes = 0;
+  let bodyByteCount = 0;
   return new Promise((resolve, reject) => {
     /** Returns true when done. Reads and unshifts in one step, because nothing can be put back after `end` fires. */
     function readAvailableChunks(): boolean {
       while (request.readableLength > 0) {
         const chunk: Buffer = request.read();
         chunks.push(chunk);
-        bodyBytes += chunk.length;
+        bodyByteCount += chunk.length;
       }
-      if (bodyBytes <= maxBytes && !isBodyComplete(request)) return false;
+      if (bodyByteCount <= maxBytes && !isBodyComplete(request)) return false;
       request.off("readable", readAvailableChunks);
-      if (bodyBytes > maxBytes) {
+      if (bodyByteCount > maxBytes) {
         request.resume();
         reject(bodyTooLargeProblem(maxBytes));
       } else {

@@ -10,7 +10,7 @@ import {
 } from "./patch-response-object.ts";
 import { type ResponseHead, readResponseHead } from "./response-head.ts";
 import { type OutputMethods, scheduleCallback, withoutCallback } from "./send-response.ts";
-import { trackStream } from "./track-streaming-disconnect.ts";
+import { trackStreamingDisconnect } from "./track-streaming-disconnect.ts";
 
 // Node handlers write their response, whereas fetch handlers return one. Each call is forwarded unchanged, and whatever
 // Node accepts is recorded. Only the call that ends the response is delayed until the response is stored.
@@ -29,23 +29,29 @@ export interface ResponseRecording {
   /** Lets the response end. */
   release(): void;
   /** Calls the function immediately, or after the response ends if its end is being delayed. */
-  afterEnd(call: () => void): void;
+  afterEnd(callback: () => void): void;
 }
 
 /**
- * @param output - Where calls are forwarded. Its methods may be replaced later.
+ * @param outputMethods - Where calls are forwarded. Its methods may be replaced later.
  * @param maxBytes - The largest body that can be stored.
  */
 export function startRecording(
   request: IncomingMessage,
   response: ServerResponse,
-  output: OutputMethods,
+  outputMethods: OutputMethods,
   maxBytes: number,
 ): ResponseRecording {
   const responseStarted = withResolvers<RecordedResponse | undefined>();
   const clientDisconnected = withResolvers<void>();
-  const openResponse = keepResponseOpen(response, clientDisconnected.resolve);
-  const streamTracker = trackStream(request, response, openResponse, clientDisconnected.promise, stop);
+  const keptOpenResponse = keepResponseOpen(response, clientDisconnected.resolve);
+  const streamTracker = trackStreamingDisconnect(
+    request,
+    response,
+    keptOpenResponse,
+    clientDisconnected.promise,
+    stop,
+  );
   const destroy = response.destroy.bind(response);
   let bodyController: ReadableStreamDefaultController<Bytes> | undefined;
   const body = new ReadableStream<Bytes>({
@@ -53,24 +59,27 @@ export function startRecording(
       bodyController = controller;
     },
   });
-  let recordedBytes = 0;
+  let recordedByteCount = 0;
   let hasResponseStarted = false;
   let hasResponseEnded = false;
   let isEndAllowed = false;
   let deferredCalls: (() => void)[] | undefined;
 
   /**
-   * @param head - The status and headers, read before the write is forwarded. Upstream middleware changes them during
+   * @param responseHead - The status and headers, read before the write is forwarded. Upstream middleware changes them during
    * the write, and will make the same changes again on replay.
    */
-  function recordWrite(head: ResponseHead | undefined, [chunk, encoding]: readonly unknown[] = []): void {
-    if (head) responseStarted.resolve({ ...head, body });
+  function recordWrite(
+    responseHead: ResponseHead | undefined,
+    [chunk, encoding]: readonly unknown[] = [],
+  ): void {
+    if (responseHead) responseStarted.resolve({ ...responseHead, body });
     hasResponseStarted = true;
     if (!bodyController || !(typeof chunk === "string" || chunk instanceof Uint8Array)) return;
     const charset = typeof encoding === "string" ? (encoding as BufferEncoding) : "utf8";
     // Copy the chunk, because the handler may reuse its buffer.
     const bytes = new Uint8Array(typeof chunk === "string" ? Buffer.from(chunk, charset) : chunk);
-    recordedBytes += bytes.length;
+    recordedByteCount += bytes.length;
     bodyController.enqueue(bytes);
   }
   const headIfFirstWrite = (args?: unknown[]) =>
@@ -85,39 +94,39 @@ export function startRecording(
 
   function stop(): void {
     interruptBody();
-    openResponse.stop();
+    keptOpenResponse.stop();
     streamTracker.stop();
   }
 
   overrideMembers(response, {
     writeHead(...args: unknown[]) {
-      const head = headIfFirstWrite(args);
-      const result = output.writeHead(...args);
-      recordWrite(head);
+      const responseHead = headIfFirstWrite(args);
+      const result = outputMethods.writeHead(...args);
+      recordWrite(responseHead);
       return result;
     },
     write(...args: unknown[]) {
-      if (deferredCalls) return deferredCalls.push(() => output.write(...args)) > 0;
+      if (deferredCalls) return deferredCalls.push(() => outputMethods.write(...args)) > 0;
       // In HTTP/2, `end` writes its chunk through this method.
-      if (hasResponseEnded) return output.write(...args);
-      const head = headIfFirstWrite();
-      const isDisconnected = openResponse.isDisconnected();
+      if (hasResponseEnded) return outputMethods.write(...args);
+      const responseHead = headIfFirstWrite();
+      const isDisconnected = keptOpenResponse.isDisconnected();
       const canWriteMore = streamTracker.write(() =>
-        output.write(...(isDisconnected ? withoutCallback(args) : args)),
+        outputMethods.write(...(isDisconnected ? withoutCallback(args) : args)),
       );
-      recordWrite(head, args);
+      recordWrite(responseHead, args);
       if (!isDisconnected) return canWriteMore;
       // A closed connection never runs the write callback or emits `drain`, so run the callback here. Report
       // backpressure only once the body is too large to store.
       scheduleCallback(args);
-      return recordedBytes <= maxBytes;
+      return recordedByteCount <= maxBytes;
     },
     end(...args: unknown[]) {
-      if (deferredCalls) return deferredCalls.push(() => output.end(...args)) && response;
-      const head = headIfFirstWrite();
+      if (deferredCalls) return deferredCalls.push(() => outputMethods.end(...args)) && response;
+      const responseHead = headIfFirstWrite();
       hasResponseEnded = isEndAllowed;
-      const result = isEndAllowed ? streamTracker.write(() => output.end(...args)) : deferEnd(args);
-      recordWrite(head, args);
+      const result = isEndAllowed ? streamTracker.write(() => outputMethods.end(...args)) : deferEnd(args);
+      recordWrite(responseHead, args);
       bodyController?.close();
       bodyController = undefined;
       return result;
@@ -139,15 +148,15 @@ export function startRecording(
       redirectToScratchResponse(response, scratchResponse),
       overrideMembers(response, { writeHead: scratchResponse.writeHead.bind(scratchResponse) }),
     ];
-    deferredCalls = [...restoreFns, () => output.end(...args)];
+    deferredCalls = [...restoreFns, () => outputMethods.end(...args)];
     return response;
   }
 
   // If a piped source closes early and the client has disconnected, no error handler will complete the response.
-  response.on("pipe", (source: Readable) =>
-    source.once(
+  response.on("pipe", (sourceStream: Readable) =>
+    sourceStream.once(
       "close",
-      () => source.readableEnded === false && clientDisconnected.promise.then(interruptBody),
+      () => sourceStream.readableEnded === false && clientDisconnected.promise.then(interruptBody),
     ),
   );
 
@@ -156,11 +165,11 @@ export function startRecording(
     fail: () => void (hasResponseStarted && interruptBody()),
     stop,
     release() {
-      const calls = deferredCalls ?? [];
+      const callsToFlush = deferredCalls ?? [];
       deferredCalls = undefined;
       isEndAllowed = true;
-      for (const call of calls) call();
+      for (const deferredCall of callsToFlush) deferredCall();
     },
-    afterEnd: (call) => void (deferredCalls ? deferredCalls.push(call) : call()),
+    afterEnd: (callback) => void (deferredCalls ? deferredCalls.push(callback) : callback()),
   };
 }

@@ -8,9 +8,13 @@ import {
 /** The methods that all response output passes through. Middleware may also override them on the response object. */
 export type OutputMethods = Record<"writeHead" | "write" | "end", (...args: unknown[]) => unknown>;
 
-export function bindOutputMethods(target: ServerResponse): OutputMethods {
-  const { writeHead, write, end } = target as unknown as OutputMethods;
-  return { writeHead: writeHead.bind(target), write: write.bind(target), end: end.bind(target) };
+export function bindOutputMethods(nodeResponse: ServerResponse): OutputMethods {
+  const { writeHead, write, end } = nodeResponse as unknown as OutputMethods;
+  return {
+    writeHead: writeHead.bind(nodeResponse),
+    write: write.bind(nodeResponse),
+    end: end.bind(nodeResponse),
+  };
 }
 
 /** A fully buffered Holdfast response: a replay or a problem. */
@@ -35,14 +39,15 @@ export async function bufferResponse(
 }
 
 export function sendResponse(
-  target: ServerResponse,
-  output: OutputMethods,
+  nodeResponse: ServerResponse,
+  outputMethods: OutputMethods,
   { status, headers, body }: NodeResponseData,
 ): void {
-  for (const [name, value] of Object.entries(headers)) if (value !== undefined) target.setHeader(name, value);
-  target.statusCode = status;
-  output.writeHead(status);
-  output.end(body);
+  for (const [name, value] of Object.entries(headers))
+    if (value !== undefined) nodeResponse.setHeader(name, value);
+  nodeResponse.statusCode = status;
+  outputMethods.writeHead(status);
+  outputMethods.end(body);
 }
 
 /**
@@ -50,37 +55,38 @@ export function sendResponse(
  * usual. That output is only recorded, so a retry can replay it.
  */
 export function sendInsteadOfHandler(
-  target: ServerResponse,
-  output: OutputMethods,
-  response: NodeResponseData,
+  nodeResponse: ServerResponse,
+  outputMethods: OutputMethods,
+  responseData: NodeResponseData,
 ): void {
-  const scratchResponse = createScratchResponse(target);
-  for (const name of target.getHeaderNames()) target.removeHeader(name);
-  sendResponse(target, output, response);
+  const scratchResponse = createScratchResponse(nodeResponse);
+  for (const name of nodeResponse.getHeaderNames()) nodeResponse.removeHeader(name);
+  sendResponse(nodeResponse, outputMethods, responseData);
 
-  redirectToScratchResponse(target, scratchResponse);
-  const emit = target.emit.bind(target) as (...args: unknown[]) => boolean;
-  overrideMembers(target, {
+  redirectToScratchResponse(nodeResponse, scratchResponse);
+  const emit = nodeResponse.emit.bind(nodeResponse) as (...args: unknown[]) => boolean;
+  overrideMembers(nodeResponse, {
     finished: false,
     // Loggers read the status on `finish` or `close`. Show them the status that was sent, not the handler's.
     emit(event: string, ...args: unknown[]) {
       if (event !== "finish" && event !== "close") return emit(event, ...args);
-      const restore = overrideMembers(target, { statusCode: response.status });
+      const restore = overrideMembers(nodeResponse, { statusCode: responseData.status });
       const hadListeners = emit(event, ...args);
       restore();
       return hadListeners;
     },
   });
-  output.writeHead = (...args) => Reflect.apply(scratchResponse.writeHead, scratchResponse, args) && target;
-  output.write = (...args) => {
+  outputMethods.writeHead = (...args) =>
+    Reflect.apply(scratchResponse.writeHead, scratchResponse, args) && nodeResponse;
+  outputMethods.write = (...args) => {
     if (!scratchResponse.headersSent) scratchResponse.writeHead(scratchResponse.statusCode);
     scheduleCallback(args);
     return true;
   };
-  output.end = (...args) => {
+  outputMethods.end = (...args) => {
     scratchResponse.end();
     scheduleCallback(args);
-    return target;
+    return nodeResponse;
   };
 }
 

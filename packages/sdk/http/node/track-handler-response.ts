@@ -7,11 +7,11 @@ import {
   allowsRerunIfInterrupted,
   hasOwnStatus,
   interruptedOutcome,
+  type OutcomeToStore,
   type ResponseStorageRules,
-  type StoredOutcome,
   shouldReleaseKey,
 } from "../response-storage-rules.ts";
-import { afterBufferWindow } from "../response-timeouts.ts";
+import { waitForBufferTimeout } from "../response-timeouts.ts";
 import { type ResponseToStore, readResponse } from "../stored-response.ts";
 import { trackAwaitedReply } from "./awaited-fastify-reply.ts";
 import { overrideMembers } from "./patch-response-object.ts";
@@ -51,63 +51,66 @@ export interface TrackedNodeHandler extends TrackedHandler {
 export function trackHandler<FrameworkResponse extends object>(
   {
     request,
-    response: target,
+    response: nodeResponse,
     given: frameworkResponse,
     callHandler,
     hasTimedOut,
   }: NodeHandlerCall<FrameworkResponse>,
-  output: OutputMethods,
+  outputMethods: OutputMethods,
   rules: ResponseStorageRules,
   lostSignal: AbortSignal,
 ): TrackedNodeHandler {
-  const recording = startRecording(request, target, output, rules.maxAnswerBytes);
-  const statusBefore = target.statusCode;
+  const responseRecording = startRecording(request, nodeResponse, outputMethods, rules.maxAnswerBytes);
+  const initialStatus = nodeResponse.statusCode;
   const handlerStatuses = new Set<number>();
-  const lastAction = trackLastAction<number | "hang up">();
-  let forwardedCall: { readonly error: unknown } | undefined;
+  const lastActionTracker = trackLastAction<number | "hang up">();
+  let forwardedNextCall: { readonly error: unknown } | undefined;
   let isHandlerRunning = true;
-  const awaitedReply = trackAwaitedReply(target);
-  const responseProxy = trackHandlerStatus(frameworkResponse, target, recordStatus, (callbacks) => {
-    lastAction.end();
-    return awaitedReply.watch(callbacks);
+  const awaitedReplyTracker = trackAwaitedReply(nodeResponse);
+  const responseProxy = trackHandlerStatus(frameworkResponse, nodeResponse, recordStatus, (callbacks) => {
+    lastActionTracker.end();
+    return awaitedReplyTracker.watch(callbacks);
   });
-  const stopWatchingSocket = watchDestroy(target.req?.socket, () => lastAction.record("hang up"));
+  const stopWatchingSocket = watchDestroy(nodeResponse.req?.socket, () =>
+    lastActionTracker.record("hang up"),
+  );
   // Stop recording only if the handler's last action was to destroy the socket. In any other case, a destroyed socket
   // means the client disconnected, and one of the handler's callbacks may still write the response.
-  void lastAction.known.then((action) => {
+  void lastActionTracker.known.then((lastHandlerAction) => {
     isHandlerRunning = false;
-    if (action === "hang up") recording.stop();
+    if (lastHandlerAction === "hang up") responseRecording.stop();
   });
-  lostSignal.addEventListener("abort", recording.stop);
+  lostSignal.addEventListener("abort", responseRecording.stop);
 
   function recordStatus(status: number): void {
     handlerStatuses.add(status);
-    lastAction.record(status);
+    lastActionTracker.record(status);
   }
 
   function forward(error: unknown, next: () => void): void {
     // An upstream timeout can set a status and stop the handler before sending its own response, so the error may have
     // come from that timeout.
-    const hasUpstreamStatus = target.statusCode !== statusBefore && !handlerStatuses.has(target.statusCode);
-    if (!target.headersSent && !(error && hasUpstreamStatus)) forwardedCall = { error };
+    const hasUpstreamStatus =
+      nodeResponse.statusCode !== initialStatus && !handlerStatuses.has(nodeResponse.statusCode);
+    if (!nodeResponse.headersSent && !(error && hasUpstreamStatus)) forwardedNextCall = { error };
     if (error) {
-      lastAction.record(responseHeadForError(error).status);
-      recording.fail();
+      lastActionTracker.record(responseHeadForError(error).status);
+      responseRecording.fail();
     }
     // Express closes the connection when it gets an error after a response.
-    recording.afterEnd(next);
+    responseRecording.afterEnd(next);
   }
 
   async function runHandler(): Promise<unknown> {
     try {
-      const value = await callHandler(responseProxy, forward);
-      if (value instanceof Error) forward(value, () => {});
-      if (isResponse(value)) recordStatus(value.status);
-      lastAction.end();
-      return value;
+      const returnValue = await callHandler(responseProxy, forward);
+      if (returnValue instanceof Error) forward(returnValue, () => {});
+      if (isResponse(returnValue)) recordStatus(returnValue.status);
+      lastActionTracker.end();
+      return returnValue;
     } catch (error) {
       const errorForwarded = new Promise<void>((resolve) => forward(error || new Error("rejected"), resolve));
-      lastAction.end();
+      lastActionTracker.end();
       await errorForwarded;
       throw error;
     }
@@ -117,13 +120,13 @@ export function trackHandler<FrameworkResponse extends object>(
   // A handler is stranded if it awaits a Fastify reply that will never settle. Normally, treat that handler as ended.
   // If doing so would release the key, leave the key in progress instead, because work that the handler started may
   // still be running.
-  const handlerStalled = awaitedReply.handlerStalled.then(
+  const handlerStalled = awaitedReplyTracker.handlerStalled.then(
     () => allowsRerunIfInterrupted(rules) && handlerSettled,
   );
   const handlerEnded = Promise.race([handlerSettled, handlerStalled]);
 
   /** Rejects if the handler's outcome is unknown. */
-  async function chooseWhatToStore(recordedResponse: RecordedResponse | undefined): Promise<StoredOutcome> {
+  async function chooseWhatToStore(recordedResponse: RecordedResponse | undefined): Promise<OutcomeToStore> {
     if (!recordedResponse) throw new Error("the response was interrupted.");
     if (hasTimedOut()) throw new Error("the framework sent a timeout response.");
     const { status } = recordedResponse;
@@ -131,7 +134,7 @@ export function trackHandler<FrameworkResponse extends object>(
     // Wait for the response to end even if it has no body. Writing the headers doesn't finish it.
     if (!response.body) await readBodyUpTo(recordedResponse.body, rules.maxAnswerBytes);
     const storedResponse = { ...(await readResponse(response, rules)).stored, status };
-    const error = forwardedCall?.error;
+    const error = forwardedNextCall?.error;
     const responseToStore: ResponseToStore =
       hasOwnStatus(error) && !isHttpError(error)
         ? { ...storedResponse, mayHaveWorked: true }
@@ -143,29 +146,32 @@ export function trackHandler<FrameworkResponse extends object>(
       throw new Error("the response may be from a timeout outside the handler.");
     if (!releasesKey) return responseToStore;
     // Stopping delivers the withheld `finish` and `close` events, which the handler may be waiting for.
-    recording.stop();
+    responseRecording.stop();
     // A timeout inside the handler may also set this status. Without Retry-After, release the key only if setting the
     // status was the handler's last action.
     if (
       mayBeTimeout(effectiveResponseHead.status) &&
       !hasOwnRetryAfter(effectiveResponseHead) &&
-      effectiveResponseHead.status !== (await lastAction.known)
+      effectiveResponseHead.status !== (await lastActionTracker.known)
     )
       throw new Error("a timeout may have caused the response's error status.");
     return undefined;
   }
 
-  function mayBeUpstreamTimeout(head: Pick<Response, "status" | "headers">, releasesKey: boolean): boolean {
-    const { status } = head;
-    if (forwardedCall?.error) return false;
+  function mayBeUpstreamTimeout(
+    responseHead: Pick<Response, "status" | "headers">,
+    releasesKey: boolean,
+  ): boolean {
+    const { status } = responseHead;
+    if (forwardedNextCall?.error) return false;
     const isTimeoutStatus = TIMEOUT_STATUSES.includes(status);
     // After `next()`, downstream code writes the response. It doesn't use the proxy from `trackHandlerStatus`, so
     // there's no record of who set the status.
-    if (forwardedCall) return isTimeoutStatus || (releasesKey && mayBeTimeout(status));
+    if (forwardedNextCall) return isTimeoutStatus || (releasesKey && mayBeTimeout(status));
     if (handlerStatuses.has(status)) return false;
     // A 500 may have come from an upstream timeout only if the handler is still running. Once the handler has finished,
     // a 500 comes from the framework, for example when the framework can't serialize a value.
-    const classification = classifyResponse(head);
+    const classification = classifyResponse(responseHead);
     return (
       releasesKey ||
       isTimeoutStatus ||
@@ -178,14 +184,14 @@ export function trackHandler<FrameworkResponse extends object>(
     return new Headers(headers).has("retry-after") && !rules.inheritedHeaders?.get("retry-after");
   }
 
-  const verdict = recording.started
+  const verdict = responseRecording.started
     .then(chooseWhatToStore)
-    .finally(recording.stop)
+    .finally(responseRecording.stop)
     .finally(stopWatchingSocket)
     // The outcome is unknown. Keep the key in progress for as long as the handler is known to be running.
     .catch(() => handlerEnded.then(() => interruptedOutcome(rules)));
-  const responseDue = afterBufferWindow(recording.started);
-  return { result: handlerResult, release: recording.release, verdict, responseDue, abandon() {} };
+  const responseDue = waitForBufferTimeout(responseRecording.started);
+  return { result: handlerResult, release: responseRecording.release, verdict, responseDue, abandon() {} };
 }
 
 const TIMEOUT_STATUSES = [408, 503, 504];

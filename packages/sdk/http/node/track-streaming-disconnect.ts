@@ -2,7 +2,7 @@ import type { EventEmitter } from "node:events";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
 import { withResolvers } from "../../runs/promise-with-resolvers.ts";
-import type { OpenResponse } from "./keep-response-open.ts";
+import type { KeptOpenResponse } from "./keep-response-open.ts";
 import { overrideMembers } from "./patch-response-object.ts";
 import { preserveRequestBody } from "./preserve-request-body.ts";
 
@@ -15,12 +15,12 @@ import { preserveRequestBody } from "./preserve-request-body.ts";
 /** Grace period for completing a stream after a disconnect, whether or not the handler checks for one. */
 const DISCONNECT_GRACE_MS = 1800;
 
-export interface StreamTracker {
+export interface StreamDisconnectTracker {
   /**
    * Runs a Node call that writes to the response. If Node checks whether the response is closed during the call, that
    * doesn't count as the handler checking.
    */
-  write(writeCall: () => unknown): unknown;
+  write(writeFn: () => unknown): unknown;
   stop(): void;
 }
 
@@ -29,13 +29,13 @@ export interface StreamTracker {
  *
  * @param onDisconnectVisible - Called when a streaming handler can see that its client disconnected.
  */
-export function trackStream(
+export function trackStreamingDisconnect(
   request: IncomingMessage,
   response: ServerResponse,
-  openResponse: OpenResponse,
+  keptOpenResponse: KeptOpenResponse,
   clientDisconnected: Promise<void>,
   onDisconnectVisible: () => void,
-): StreamTracker {
+): StreamDisconnectTracker {
   const writeStarted = withResolvers();
   const stopPreservingBody = preserveRequestBody(request);
   let isListeningForClose = false;
@@ -45,11 +45,11 @@ export function trackStream(
     isListeningForClose ||= event === "close" || event === "aborted";
   }
 
-  function write(writeCall: () => unknown): unknown {
+  function write(writeFn: () => unknown): unknown {
     writeStarted.resolve();
     isInsideWrite = true;
     try {
-      return writeCall();
+      return writeFn();
     } finally {
       isInsideWrite = false;
     }
@@ -59,7 +59,7 @@ export function trackStream(
     await sleep(DISCONNECT_GRACE_MS, undefined, { ref: false });
     stopPreservingBody();
     if (isListeningForClose) onDisconnectVisible();
-    else openResponse.onCloseCheck(() => isInsideWrite || onDisconnectVisible());
+    else keptOpenResponse.onCloseCheck(() => isInsideWrite || onDisconnectVisible());
   }
 
   // Test mocks may lack these methods.

@@ -63,7 +63,7 @@ export interface OnceStore extends Store {
 /** The `once` commands that piggyback on acquire and release. `keyCommands` has the standalone ones. */
 export function onceCommands(store: Store, namespace: string, emit: Emit): OnceCommands {
   if ("onceCommands" in store) return (store as OnceStore).onceCommands(store, namespace);
-  const scripts = createPiggybackRunner(store, namespace, emit);
+  const piggybackRunner = createPiggybackRunner(store, namespace, emit);
   return {
     async acquireAndBegin(request, ...acquireArgs) {
       const args = [
@@ -75,7 +75,7 @@ export function onceCommands(store: Store, namespace: string, emit: Emit): OnceC
         Number(request.shareFailure),
       ];
       const keys = taskKeys(namespace, request.task);
-      const { lock, work } = await scripts.acquire(
+      const { lock, work } = await piggybackRunner.acquire(
         { script: acquireAndBeginScript, keys, args },
         ...acquireArgs,
       );
@@ -95,7 +95,7 @@ export function onceCommands(store: Store, namespace: string, emit: Emit): OnceC
       ];
       const keys = taskKeys(namespace, request.task);
       const finishScriptCall = { script: finishAndReleaseScript, keys, args };
-      return decodeFinishWithRelease(await scripts.release(finishScriptCall, ...releaseArgs));
+      return decodeFinishWithRelease(await piggybackRunner.release(finishScriptCall, ...releaseArgs));
     },
     withdrawStart: ({ task, id }, options) =>
       store.run(withdrawStartScript, taskKeys(namespace, task), [id], options),
@@ -115,8 +115,8 @@ function decodeBegin(reply: Reply): OnceBeginReply {
       };
     }
     case "succeeded": {
-      const [isStored, result, typesField] = fields;
-      const resultTypes = decodeString(typesField);
+      const [isStored, result, resultTypesField] = fields;
+      const resultTypes = decodeString(resultTypesField);
       return {
         state,
         remembered: isStored === 1,

@@ -10,7 +10,7 @@ import { createTaskReader, type InspectsLocks } from "../../runs/commands/task-r
 import { beginOnceScript, finishOnceScript, forgetScript } from "./scripts.generated.ts";
 
 /** Creates the commands for `once` keys without pulling cron code into the bundle. Performs no I/O. */
-export function keyCommands(store: Store, namespace: string, locks?: InspectsLocks): TaskCommands {
+export function createKeyCommands(store: Store, namespace: string, locks?: InspectsLocks): TaskCommands {
   if (isCronStore(store)) return store.cronCommands(store, namespace, locks);
   const readTasks = createTaskReader(store, namespace, locks);
   return {

@@ -82,13 +82,13 @@ function describeCause(cause: unknown): string {
   const { name, message = typeof cause === "object" ? undefined : String(cause) } = Object(
     cause,
   ) as ErrorFields;
-  const details = listErrorDetails(Object(cause));
-  const segments =
+  const errorDetails = listErrorDetails(Object(cause));
+  const nameAndMessage =
     typeof message === "string"
-      ? [textIfMatches(IDENTIFIER_PATTERN, name), keepPlainWords(message, details)]
+      ? [textIfMatches(IDENTIFIER_PATTERN, name), keepPlainWords(message, errorDetails)]
       : [];
-  const text = segments.filter(Boolean).join(": ");
-  const extraDetails = details.filter((detail) => !text.includes(detail)).join(" ");
+  const text = nameAndMessage.filter(Boolean).join(": ");
+  const extraDetails = errorDetails.filter((detail) => !text.includes(detail)).join(" ");
   return extraDetails ? `${text} (${extraDetails})`.trim() : text;
 }
 

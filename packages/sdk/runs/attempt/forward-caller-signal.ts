@@ -1,5 +1,5 @@
 import { abortWith, onAbort } from "../../core/abort-signals.ts";
-import { closedLeaseOf, type LeaseState } from "../../core/lease/lease-state.ts";
+import { findLeaseAbortedByClose, type LeaseState } from "../../core/lease/lease-state.ts";
 
 /**
  * Forwards aborts from the `signal` option to a run, until `stop` is called.
@@ -12,7 +12,7 @@ export function forwardCallerSignal(signal: AbortSignal): { readonly signal: Abo
   const forwardAbort = () => abortWith(controller, signal.reason);
   let closingLease: LeaseState | undefined;
   const stopListening = onAbort(signal, () => {
-    closingLease = closedLeaseOf(signal);
+    closingLease = findLeaseAbortedByClose(signal);
     if (closingLease && !closingLease.hasEnded) closingLease.followers.add(forwardAbort);
     else forwardAbort();
   });

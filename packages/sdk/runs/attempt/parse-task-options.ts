@@ -58,7 +58,7 @@ const DEFAULT_GRACE_MS = 5000;
 export function parseTaskPlan(
   task: Task,
   options: CommonOptions & { keepForMs: number; waitMs?: number; lockAtLeastForMs?: number },
-  minKeepMs: number,
+  minRetentionMs: number,
 ): TaskPlan {
   const { lockAtMostForMs = HOUR_MS, lockAtLeastForMs = 0, keepForMs, signal } = options;
   checkMs("lockAtMostForMs", lockAtMostForMs, TASK_LIMITS.lockAtMostForMs.min, DAY_MS);
@@ -75,7 +75,7 @@ export function parseTaskPlan(
       attempts: 0,
       lockAtMostForMs,
       lockAtLeastForMs: checkMs("lockAtLeastForMs", lockAtLeastForMs, 0, lockAtMostForMs, maxLimitHint),
-      keepForMs: checkMs("keepForMs", keepForMs, minKeepMs, TASK_LIMITS.keepForMs.max),
+      keepForMs: checkMs("keepForMs", keepForMs, minRetentionMs, TASK_LIMITS.keepForMs.max),
       scheduledAt: null,
       schedule: null,
       timeZone: null,

@@ -18,7 +18,7 @@ import {
   withdrawAttempt,
   withdrawWithBackoff,
 } from "./record-outcome.ts";
-import { leaseOptions } from "./start-requests.ts";
+import { buildLeaseOptions } from "./start-requests.ts";
 import type { TaskPlan } from "./task-plan.ts";
 
 // Runs a `once` or job attempt in two requests, piggybacking its start on the acquire and its end on the release.
@@ -40,25 +40,26 @@ interface CombinedStartOptions<Reply> {
 
 /** Doesn't wait for the task's lock. */
 export async function beginWithAcquire<Reply>(
-  context: TaskContext,
+  taskContext: TaskContext,
   { locks }: OwnDatabase,
-  plan: TaskPlan,
+  taskPlan: TaskPlan,
   { retryWindow, send, withdrawStart }: CombinedStartOptions<Reply>,
 ): Promise<PiggybackAcquireResult<Reply>> {
-  const hasRequestLimit = "job" in plan.params.task && (isWorkerd() || Number.isFinite(plan.budget.waiting));
+  const hasRequestLimit =
+    "job" in taskPlan.params.task && (isWorkerd() || Number.isFinite(taskPlan.budget.waiting));
   const cancelDecision = withResolvers<boolean>();
   let wasStartSent = false;
-  const trackedSend: SendPiggybackAcquire<Reply> = (...acquireArgs) => {
+  const sendAndMarkSent: SendPiggybackAcquire<Reply> = (...acquireArgs) => {
     wasStartSent = true;
     return send(...acquireArgs);
   };
   try {
-    const options = leaseOptions(plan, retryWindow);
+    const options = buildLeaseOptions(taskPlan, retryWindow);
     const acquireResult = await tryAcquireWithPiggyback(
       locks,
-      plan.lockName,
+      taskPlan.lockName,
       options,
-      trackedSend,
+      sendAndMarkSent,
       hasRequestLimit ? cancelDecision.promise : undefined,
     );
     cancelDecision.resolve(true);
@@ -67,11 +68,11 @@ export async function beginWithAcquire<Reply>(
     // The store may have started the attempt despite the error. Withdraw it, or the next call would mistake it for a
     // crash.
     if (wasStartSent && hasRequestLimit && hasCode(error, "unavailable")) {
-      context.background(
-        withdrawWithBackoff(context.clock, plan.ttlMs, withdrawStart).then(cancelDecision.resolve),
+      taskContext.background(
+        withdrawWithBackoff(taskContext.clock, taskPlan.ttlMs, withdrawStart).then(cancelDecision.resolve),
       );
     } else {
-      if (wasStartSent) withdrawAttempt(context, withdrawStart);
+      if (wasStartSent) withdrawAttempt(taskContext, withdrawStart);
       cancelDecision.resolve(true);
     }
     throw error;
@@ -81,10 +82,11 @@ export async function beginWithAcquire<Reply>(
 export function finishWithRelease(
   lease: Lease,
   finishSeparately: SendFinish,
-  send: (record: OutcomeRecord, ...releaseArgs: ReleaseArguments) => Promise<FinishAndReleaseReply>,
+  send: (outcomeRecord: OutcomeRecord, ...releaseArgs: ReleaseArguments) => Promise<FinishAndReleaseReply>,
 ): SendFinish {
-  return (record, options) => {
-    if (record.state === "withdrawn" || lease.remainingMs() === 0) return finishSeparately(record, options);
-    return releaseWithPiggyback(lease, (...releaseArgs) => send(record, ...releaseArgs));
+  return (outcomeRecord, options) => {
+    if (outcomeRecord.state === "withdrawn" || lease.remainingMs() === 0)
+      return finishSeparately(outcomeRecord, options);
+    return releaseWithPiggyback(lease, (...releaseArgs) => send(outcomeRecord, ...releaseArgs));
   };
 }

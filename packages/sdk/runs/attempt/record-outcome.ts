@@ -18,27 +18,33 @@ export type OutcomeRecord = Pick<FinishAsk, "state" | "result" | "resultTypes" |
  * `released` event is emitted.
  */
 export type SendFinish = (
-  record: OutcomeRecord,
+  outcomeRecord: OutcomeRecord,
   options: RunOptions,
-  beforeRelease?: (state: FinishReply["state"]) => void,
+  beforeRelease?: (finishState: FinishReply["state"]) => void,
 ) => Promise<FinishReply["state"]>;
 
 const EMPTY_OUTCOME: Omit<OutcomeRecord, "state"> = { result: null, remembered: true, error: null };
 export const WITHDRAWN_OUTCOME: OutcomeRecord = { ...EMPTY_OUTCOME, state: "withdrawn" };
 
-export function attemptFields({ host }: TaskContext, { params }: TaskPlan, fence: number, round: number) {
+export function buildAttemptFields(
+  { host }: TaskContext,
+  { params }: TaskPlan,
+  fence: number,
+  round: number,
+) {
   const { task, keepForMs, lockAtMostForMs, metadata } = params;
   return { task, fence, round, keepForMs, lockAtMostForMs, host, metadata };
 }
 
 export function createFinishSender(
-  context: TaskContext,
-  plan: TaskPlan,
+  taskContext: TaskContext,
+  taskPlan: TaskPlan,
   fence: number,
   round: number,
 ): SendFinish {
-  const attempt = attemptFields(context, plan, fence, round);
-  return async (record, options) => (await context.commands.finish({ ...attempt, ...record }, options)).state;
+  const attemptIdentity = buildAttemptFields(taskContext, taskPlan, fence, round);
+  return async (outcomeRecord, options) =>
+    (await taskContext.commands.finish({ ...attemptIdentity, ...outcomeRecord }, options)).state;
 }
 
 export interface RecordOutcomeResult {
@@ -58,17 +64,17 @@ export async function recordAttemptEnd(
   { clock, background }: TaskContext,
   ttlMs: number,
   lease: Lease,
-  finish: SendFinish,
-  record: OutcomeRecord,
+  sendFinish: SendFinish,
+  outcomeRecord: OutcomeRecord,
 ): Promise<RecordOutcomeResult> {
   const pendingReply = sendOutcomeWithRetries(
     clock,
     actualLossSignal(lease).aborted ? 0 : ttlMs,
-    finish,
-    record,
+    sendFinish,
+    outcomeRecord,
   );
-  const replyInTime = await raceTimeout(clock, POST_CALLBACK_WAIT_MS, pendingReply, undefined);
-  if (replyInTime) return replyInTime;
+  const timelyReply = await raceTimeout(clock, POST_CALLBACK_WAIT_MS, pendingReply, undefined);
+  if (timelyReply) return timelyReply;
   background(pendingReply);
   deferRelease(lease, pendingReply);
   return NO_REPLY;
@@ -78,18 +84,19 @@ export async function recordAttemptEnd(
 async function sendOutcomeWithRetries(
   clock: Clock,
   retryForMs: number,
-  finish: SendFinish,
-  record: OutcomeRecord,
+  sendFinish: SendFinish,
+  outcomeRecord: OutcomeRecord,
 ): Promise<RecordOutcomeResult> {
   try {
     return {
-      state: await retryTemporaryErrors(clock, retryForMs, (options) => finish(record, options)),
+      state: await retryTemporaryErrors(clock, retryForMs, (options) => sendFinish(outcomeRecord, options)),
       wasTooLarge: false,
     };
   } catch (error) {
-    if (record.result === null || !hasCode(error, "refused") || error.reason !== "too-large") return NO_REPLY;
-    const { resultTypes: _, ...recordWithoutTypes } = record;
-    const { state } = await sendOutcomeWithRetries(clock, retryForMs, finish, {
+    if (outcomeRecord.result === null || !hasCode(error, "refused") || error.reason !== "too-large")
+      return NO_REPLY;
+    const { resultTypes: _, ...recordWithoutTypes } = outcomeRecord;
+    const { state } = await sendOutcomeWithRetries(clock, retryForMs, sendFinish, {
       ...recordWithoutTypes,
       result: null,
       remembered: false,
@@ -104,10 +111,10 @@ const WITHDRAW_RETRY_WINDOW_MS = 30_000;
 /** Cancels an attempt in the background if the store may have started it but the function never ran. */
 export function withdrawAttempt(
   { clock, background }: TaskContext,
-  send: (options: RunOptions) => Promise<unknown>,
+  sendWithdrawal: (options: RunOptions) => Promise<unknown>,
 ): void {
   const sendIgnoringQuotaError = (options: RunOptions) =>
-    send(options).catch((error: unknown) => {
+    sendWithdrawal(options).catch((error: unknown) => {
       if (!isQuotaExceeded(error)) throw error;
     });
   background(
@@ -125,12 +132,12 @@ const FIRST_RETRY_DELAY_MS = 1000;
 export async function withdrawWithBackoff(
   clock: Clock,
   ttlMs: number,
-  send: (options: RunOptions) => Promise<unknown>,
+  sendWithdrawal: (options: RunOptions) => Promise<unknown>,
 ): Promise<boolean> {
   const retryDeadline = clock.now() + Math.max(ttlMs, WITHDRAW_RETRY_WINDOW_MS);
   for (let delayMs = FIRST_RETRY_DELAY_MS; ; delayMs *= 2) {
     try {
-      await send({ background: true, patienceMs: 0, retryWhile: () => false });
+      await sendWithdrawal({ background: true, patienceMs: 0, retryWhile: () => false });
       return true;
     } catch {
       if (clock.now() >= retryDeadline) return false;

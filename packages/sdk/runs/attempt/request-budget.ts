@@ -30,11 +30,11 @@ export function splitRequestBudget(maxRequests: number | undefined): RequestBudg
     maxRequests === undefined
       ? Number.POSITIVE_INFINITY
       : checkWhole("maxRequests", maxRequests, MIN_REQUESTS, 1_000_000);
-  const requestsPerShare = Math.floor((totalRequests - FIXED_REQUESTS) / 3);
+  const requestsPerCategory = Math.floor((totalRequests - FIXED_REQUESTS) / 3);
   return {
-    waiting: requestsPerShare,
-    renewals: requestsPerShare,
-    maxCallAttempts: 1 + Math.floor(requestsPerShare / REQUESTS_PER_RETRY),
+    waiting: requestsPerCategory,
+    renewals: requestsPerCategory,
+    maxCallAttempts: 1 + Math.floor(requestsPerCategory / REQUESTS_PER_RETRY),
   };
 }
 

@@ -1,5 +1,5 @@
 import { type Clock, instant, msUntil } from "../../core/clock.ts";
-import { LAST_TRY_RESERVE_MS } from "../../core/store/retry-schedule.ts";
+import { LAST_TRY_RESERVED_MS } from "../../core/store/retry-schedule.ts";
 import type { RunOptions } from "../../core/store/store.ts";
 import type { TaskPlan } from "./task-plan.ts";
 
@@ -12,7 +12,7 @@ export const JOB_START_RETRY_MS = 10_000;
  * A job with `attempts: 1` is the least likely to be redelivered, so its start request is retried for 30 seconds in
  * total.
  */
-const SINGLE_ATTEMPT_RETRY_MS = 30_000 - LAST_TRY_RESERVE_MS;
+const SINGLE_ATTEMPT_RETRY_MS = 30_000 - LAST_TRY_RESERVED_MS;
 
 /**
  * Returns the retry options for a request that's no longer useful after `remainingMs`. The request is retried for up to
@@ -25,15 +25,15 @@ export function retryWindowFor({ ttlMs, budget }: TaskPlan, remainingMs: number)
   return {
     patienceMs,
     spread: { tries, overMs: Math.min(outageMs, patienceMs) },
-    retryWhile: (attempt) => attempt < tries,
+    retryWhile: (tryCount) => tryCount < tries,
   };
 }
 
 /** Starts a call's wait. The returned function supplies options for requests sent during that wait. */
-export function startRetryWindow(clock: Clock, plan: TaskPlan): () => RunOptions {
-  const { params, waits, waitMs } = plan;
+export function startRetryWindow(clock: Clock, taskPlan: TaskPlan): () => RunOptions {
+  const { params, waits, waitMs } = taskPlan;
   const startRetryMs = params.attempts === 1 ? SINGLE_ATTEMPT_RETRY_MS : JOB_START_RETRY_MS;
   const jobWaitMs = Math.max(waits.running || waits.busy ? waitMs : 0, startRetryMs);
   const deadline = { from: instant(clock), ms: "once" in params.task ? waitMs : jobWaitMs };
-  return () => retryWindowFor(plan, msUntil(clock, deadline));
+  return () => retryWindowFor(taskPlan, msUntil(clock, deadline));
 }

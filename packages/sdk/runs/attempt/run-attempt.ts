@@ -7,7 +7,7 @@ import { startResultStoringCallback } from "../../core/lease/start-callback.ts";
 import type { TaskContext } from "../client-context.ts";
 import { UnsuccessfulWork } from "../results/classify-response.ts";
 import type { StoredResult } from "../results/serialize-result.ts";
-import { asThrownSuccess, type ThrownSuccess } from "../results/thrown-redirect-or-404.ts";
+import { asRedirectOr404, type ThrownRedirectOr404 } from "../results/thrown-redirect-or-404.ts";
 import { formatError } from "./format-error.ts";
 import { forwardCallerSignal } from "./forward-caller-signal.ts";
 import {
@@ -28,7 +28,9 @@ export interface StartedAttempt {
 }
 
 /** Returns what to store for a result, and for how long if that differs from the plan. Never throws. */
-export type ResultEncoder<T> = (result: T | ThrownSuccess) => StoredResult & { readonly keepForMs?: number };
+export type ResultEncoder<T> = (
+  result: T | ThrownRedirectOr404,
+) => StoredResult & { readonly keepForMs?: number };
 
 const TOO_LARGE_RESULT: StoredResult = { json: null, dropReason: "it is too large for the database" };
 
@@ -41,26 +43,26 @@ export type FailedAttempt = Extract<AttemptResult<never>, { state: "failed" }>;
  * the store's error would wrongly tell the caller that the function never ran.
  */
 export async function runAttempt<T>(
-  context: TaskContext,
-  plan: TaskPlan,
+  taskContext: TaskContext,
+  taskPlan: TaskPlan,
   startedAttempt: StartedAttempt,
   fn: (run: Attempt) => T | Promise<T>,
   toStoredResult: ResultEncoder<T>,
   previousFailure?: FailedAttempt,
-): Promise<AttemptResult<T | ThrownSuccess>> {
-  const forwardedAbort = plan.callerSignal && forwardCallerSignal(plan.callerSignal);
+): Promise<AttemptResult<T | ThrownRedirectOr404>> {
+  const forwardedAbort = taskPlan.callerSignal && forwardCallerSignal(taskPlan.callerSignal);
   let hasCallbackStarted = false;
   function startCallback() {
-    plan.signal?.throwIfAborted();
+    taskPlan.signal?.throwIfAborted();
     hasCallbackStarted = true;
-    return runAndRecord(context, plan, startedAttempt, forwardedAbort?.signal, fn, toStoredResult);
+    return runAndRecord(taskContext, taskPlan, startedAttempt, forwardedAbort?.signal, fn, toStoredResult);
   }
-  context.open.addLease(startedAttempt.lease);
+  taskContext.open.addLease(startedAttempt.lease);
   try {
     return await startResultStoringCallback(startedAttempt.lease, startCallback);
   } catch (error) {
     if (hasCallbackStarted) throw error;
-    withdrawAttempt(context, (options) => startedAttempt.finish(WITHDRAWN_OUTCOME, options));
+    withdrawAttempt(taskContext, (options) => startedAttempt.finish(WITHDRAWN_OUTCOME, options));
     if (previousFailure) return previousFailure;
     throw error;
   } finally {
@@ -69,45 +71,45 @@ export async function runAttempt<T>(
 }
 
 async function runAndRecord<T>(
-  context: TaskContext,
-  plan: TaskPlan,
+  taskContext: TaskContext,
+  taskPlan: TaskPlan,
   startedAttempt: StartedAttempt,
   callerSignal: AbortSignal | undefined,
   fn: (run: Attempt) => T | Promise<T>,
   toStoredResult: ResultEncoder<T>,
-): Promise<AttemptResult<T | ThrownSuccess>> {
-  const { clock, emit } = context;
-  const { task, attempts } = plan.params;
+): Promise<AttemptResult<T | ThrownRedirectOr404>> {
+  const { clock, emit } = taskContext;
+  const { task, attempts } = taskPlan.params;
   const { lease, attempt } = startedAttempt;
   const { fence } = lease;
   const startedAt = new Date(clock.wall());
-  const startedMonotonicMs = clock.now();
+  const monotonicStartTime = clock.now();
   emit({ type: "run-began", task, attempt, fence });
   const [callbackOutcome] = await Promise.allSettled([
-    callFunction(clock, plan, startedAttempt, startedAt, callerSignal, fn),
+    callUserFunction(clock, taskPlan, startedAttempt, startedAt, callerSignal, fn),
   ]);
-  const durationMs = clock.now() - startedMonotonicMs;
+  const durationMs = clock.now() - monotonicStartTime;
 
   async function endAttempt(
-    record: OutcomeRecord & { readonly state: "succeeded" | "failed" | "abandoned" },
+    outcomeRecord: OutcomeRecord & { readonly state: "succeeded" | "failed" | "abandoned" },
   ) {
     let isEndReported = false;
-    function emitRunEnded(reply: RecordOutcomeResult["state"]): void {
+    function emitRunEnded(finishState: RecordOutcomeResult["state"]): void {
       if (isEndReported) return;
       isEndReported = true;
-      const recorded = reply === "recorded";
-      emit({ type: "run-ended", task, attempt, fence, state: record.state, recorded, durationMs });
+      const recorded = finishState === "recorded";
+      emit({ type: "run-ended", task, attempt, fence, state: outcomeRecord.state, recorded, durationMs });
     }
-    const finish: SendFinish = (endRecord, options) =>
-      startedAttempt.finish(endRecord, options, emitRunEnded);
-    const recordedEnd = await recordAttemptEnd(context, plan.ttlMs, lease, finish, record);
-    emitRunEnded(recordedEnd.state);
-    return recordedEnd;
+    const finish: SendFinish = (outcomeToSend, options) =>
+      startedAttempt.finish(outcomeToSend, options, emitRunEnded);
+    const recordingResult = await recordAttemptEnd(taskContext, taskPlan.ttlMs, lease, finish, outcomeRecord);
+    emitRunEnded(recordingResult.state);
+    return recordingResult;
   }
 
   if (callbackOutcome.status === "rejected") {
     const error: unknown = callbackOutcome.reason;
-    const state = lease.signal.aborted || isAbortedByClose(plan.callerSignal) ? "abandoned" : "failed";
+    const state = lease.signal.aborted || isAbortedByClose(taskPlan.callerSignal) ? "abandoned" : "failed";
     // A response that means nothing was done, such as a 429, doesn't count toward a job's attempt limit.
     const isRejection =
       "job" in task && state === "failed" && error instanceof UnsuccessfulWork && error.isRefusal;
@@ -145,20 +147,20 @@ async function runAndRecord<T>(
   };
 }
 
-async function callFunction<T>(
+async function callUserFunction<T>(
   clock: Clock,
-  plan: TaskPlan,
+  taskPlan: TaskPlan,
   { lease, attempt, interrupted }: StartedAttempt,
   startedAt: Date,
   callerSignal: AbortSignal | undefined,
   fn: (run: Attempt) => T | Promise<T>,
-): Promise<T | ThrownSuccess> {
+): Promise<T | ThrownRedirectOr404> {
   const combinedAbort = combineSignals(lease.signal, callerSignal);
   // Make each check of `signal` also check the lease. If the function blocks the thread until the lease expires, no
   // timer has fired yet, but `signal` must already read as aborted.
   guardSignal(combinedAbort.signal, () => void lease.signal.aborted);
   const stopKeepAlive = keepAlive(lease);
-  const run = {
+  const attemptInfo = {
     attempt,
     interrupted,
     fence: lease.fence,
@@ -168,11 +170,11 @@ async function callFunction<T>(
     remainingMs: () => lease.remainingMs(),
     toJSON: toJsonWithoutLease,
   };
-  let result: T | ThrownSuccess;
+  let result: T | ThrownRedirectOr404;
   try {
-    result = await withGracePeriod(clock, lease.signal, plan.graceMs, async () => fn(run));
+    result = await withGracePeriod(clock, lease.signal, taskPlan.graceMs, async () => fn(attemptInfo));
   } catch (error) {
-    const thrownSuccess = asThrownSuccess(error);
+    const thrownSuccess = asRedirectOr404(error);
     if (!thrownSuccess) throw error;
     result = thrownSuccess;
   } finally {
@@ -197,21 +199,24 @@ async function withGracePeriod<T>(
   graceMs: number,
   fn: () => Promise<T>,
 ): Promise<T> {
-  const settledController = new AbortController();
+  const graceTimerController = new AbortController();
   const graceExpired = new Promise<never>((_, reject) => {
     const startGraceTimer = () =>
-      sleep(clock, graceMs, settledController.signal).then(
+      sleep(clock, graceMs, graceTimerController.signal).then(
         () => reject(lostSignal.reason),
         () => {},
       );
     if (lostSignal.aborted) startGraceTimer();
     else
-      lostSignal.addEventListener("abort", startGraceTimer, { once: true, signal: settledController.signal });
+      lostSignal.addEventListener("abort", startGraceTimer, {
+        once: true,
+        signal: graceTimerController.signal,
+      });
   });
   try {
     return await Promise.race([fn(), graceExpired]);
   } finally {
-    settledController.abort();
+    graceTimerController.abort();
   }
 }
 

@@ -12,7 +12,7 @@ export async function runTaskCall<CallPlan extends TaskPlan, Run, T, Result>(
   { open }: Pick<TaskContext, "open">,
   basePlan: CallPlan,
   fn: RunCallback<Run, T>,
-  executeCall: (plan: CallPlan, fn: RunCallback<Run, T>) => Promise<Result>,
+  executeCall: (taskPlan: CallPlan, fn: RunCallback<Run, T>) => Promise<Result>,
 ): Promise<Result> {
   const callbackErrors = new Set<unknown>();
   async function trackedCallback(run: Run): Promise<T> {
@@ -23,12 +23,12 @@ export async function runTaskCall<CallPlan extends TaskPlan, Run, T, Result>(
       throw error;
     }
   }
-  return await open.closing.run(basePlan, async (plan) => {
+  return await open.closing.run(basePlan, async (taskPlan) => {
     const markCallDone = open.begin();
     try {
-      return await executeCall(plan, trackedCallback);
+      return await executeCall(taskPlan, trackedCallback);
     } catch (error) {
-      throw callbackErrors.has(error) ? error : withLockNames(error, [plan.lockName], plan);
+      throw callbackErrors.has(error) ? error : withLockNames(error, [taskPlan.lockName], taskPlan);
     } finally {
       markCallDone();
     }

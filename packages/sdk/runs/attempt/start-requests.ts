@@ -1,6 +1,6 @@
 import { randomToken } from "../../core/commands/attempt-types.ts";
 import { HoldfastError, type Lease, type RunOptions } from "../../core/index.ts";
-import { RETRY_WINDOW, type WithRetryWindow } from "../../core/lease/acquire-options.ts";
+import { type OptionsWithRetryWindow, RETRY_WINDOW_KEY } from "../../core/lease/acquire-options.ts";
 import type { TaskContext } from "../client-context.ts";
 import type { BeginAsk, BeginReply, TaskCommands } from "../commands/task-commands.ts";
 import { createFinishSender, WITHDRAWN_OUTCOME, withdrawAttempt } from "./record-outcome.ts";
@@ -13,7 +13,7 @@ export type StartRejection = Exclude<BeginReply, { state: "began" }>;
 export type StartSuccess = StartedAttempt & { readonly state: "began"; readonly previousAt: number | null };
 
 /**
- * Sends one call's `begin` requests. `isFinal` means the call gives up if this request is rejected, so the store
+ * Sends one call's `begin` requests. `isLastTry` means the call gives up if this request is rejected, so the store
  * records the rejection in the history.
  */
 export interface StartRequests {
@@ -23,36 +23,36 @@ export interface StartRequests {
    */
   precheck(): Promise<StartRejection>;
   /** Checks the task while another client holds the lock. `isHeldForTask` means it's held for this exact task. */
-  getBusyReason(isHeldForTask: boolean, isFinal: boolean): Promise<StartRejection>;
+  getBusyReason(isHeldForTask: boolean, isLastTry: boolean): Promise<StartRejection>;
   /** Options for a request sent now, while the call can still wait. */
   retryOptions(): RunOptions;
   /** The fields of a request sent under a lease, except those identifying the attempt. */
-  buildRequest(isFinal: boolean): Omit<BeginAsk, "fence" | "round">;
+  buildRequest(isLastTry: boolean): Omit<BeginAsk, "fence" | "round">;
   /** Starts an attempt under this lease, or returns why it can't. `send` overrides the `begin` command. */
   begin(
     lease: Lease,
     round: number,
-    isFinal: boolean,
+    isLastTry: boolean,
     send?: TaskCommands["begin"],
   ): Promise<StartSuccess | StartRejection>;
 }
 
-export function createStartRequests(context: TaskContext, plan: TaskPlan): StartRequests {
-  const { clock, commands, host } = context;
-  const { params, waits, signal } = plan;
-  const request = { ...params, host, id: randomToken(clock), held: false };
-  const retryOptions = startRetryWindow(clock, plan);
-  const giveUpConditions = (isFinal: boolean) => ({
-    running: isFinal || !waits.running,
-    busy: isFinal || !waits.busy,
+export function createStartRequests(taskContext: TaskContext, taskPlan: TaskPlan): StartRequests {
+  const { clock, commands, host } = taskContext;
+  const { params, waits, signal } = taskPlan;
+  const baseRequest = { ...params, host, id: randomToken(clock), held: false };
+  const retryOptions = startRetryWindow(clock, taskPlan);
+  const getGiveUpConditions = (isLastTry: boolean) => ({
+    running: isLastTry || !waits.running,
+    busy: isLastTry || !waits.busy,
   });
-  const buildRequest = (isFinal: boolean) => ({ ...request, ends: giveUpConditions(isFinal) });
+  const buildRequest = (isLastTry: boolean) => ({ ...baseRequest, ends: getGiveUpConditions(isLastTry) });
 
   async function sendWithoutLease(
     overrides: Pick<BeginAsk, "held" | "ends" | "lockAtLeastForMs">,
   ): Promise<StartRejection> {
     const reply = await commands.begin(
-      { ...request, fence: 0, round: 1, ...overrides },
+      { ...baseRequest, fence: 0, round: 1, ...overrides },
       { ...retryOptions(), signal },
     );
     if (reply.state === "began") throw unknownStateError();
@@ -70,13 +70,13 @@ export function createStartRequests(context: TaskContext, plan: TaskPlan): Start
         // wait out the interval in the queue and then run.
         lockAtLeastForMs: waits.busy ? params.lockAtLeastForMs : 0,
       }),
-    getBusyReason: (held, isFinal) =>
-      sendWithoutLease({ held, ends: giveUpConditions(isFinal), lockAtLeastForMs: 0 }),
-    async begin(lease, round, isFinal, send = (...args) => commands.begin(...args)) {
-      const finish = createFinishSender(context, plan, lease.fence, round);
+    getBusyReason: (held, isLastTry) =>
+      sendWithoutLease({ held, ends: getGiveUpConditions(isLastTry), lockAtLeastForMs: 0 }),
+    async begin(lease, round, isLastTry, send = (...args) => commands.begin(...args)) {
+      const finish = createFinishSender(taskContext, taskPlan, lease.fence, round);
       try {
-        const options = { ...retryWindowFor(plan, lease.remainingMs()), signal: lease.signal };
-        const reply = await send({ ...buildRequest(isFinal), fence: lease.fence, round }, options);
+        const options = { ...retryWindowFor(taskPlan, lease.remainingMs()), signal: lease.signal };
+        const reply = await send({ ...buildRequest(isLastTry), fence: lease.fence, round }, options);
         if (reply.state !== "began") return reply;
         signal?.throwIfAborted();
         lease.signal.throwIfAborted();
@@ -85,7 +85,7 @@ export function createStartRequests(context: TaskContext, plan: TaskPlan): Start
       } catch (error) {
         // The store may have started the attempt despite the error. Withdraw it, or it would count even though the
         // function never ran.
-        withdrawAttempt(context, (options) => finish(WITHDRAWN_OUTCOME, options));
+        withdrawAttempt(taskContext, (options) => finish(WITHDRAWN_OUTCOME, options));
         // If the call was aborted, throw the abort reason instead of `error`. When `close()` aborts a call, it also
         // ends the lease, so `error` may be a `lost` error. That would wrongly tell the caller that its function ran.
         signal?.throwIfAborted();
@@ -96,12 +96,12 @@ export function createStartRequests(context: TaskContext, plan: TaskPlan): Start
 }
 
 /** @param retryWindow - How long a request that doesn't queue keeps retrying during an outage. */
-export function leaseOptions(
+export function buildLeaseOptions(
   { params, ttlMs, signal }: TaskPlan,
   retryWindow: RunOptions = {},
-): WithRetryWindow {
+): OptionsWithRetryWindow {
   return {
-    [RETRY_WINDOW]: retryWindow,
+    [RETRY_WINDOW_KEY]: retryWindow,
     ttlMs,
     renew: { maxHoldMs: params.lockAtMostForMs },
     ...(signal && { signal }),

@@ -60,7 +60,7 @@ export function decodeBegin(reply: Reply): BeginReply {
   }
 }
 
-export function isUnlisted(reply: Reply): boolean {
+export function isJobUnlisted(reply: Reply): boolean {
   const [state, , , , unlistedFlag] = decodeList(reply);
   return state === "began" && unlistedFlag === 1;
 }
@@ -106,10 +106,10 @@ export function decodeTaskRecords(
   reply: Reply,
   expectedCount: number,
 ): { now: number; found: readonly (DecodedTask | null)[] } {
-  const [serverTime, ...rows] = decodeList(reply);
+  const [serverTime, ...taskReplies] = decodeList(reply);
   const now = decodeIntegerField(serverTime);
-  if (rows.length !== expectedCount) throw malformedReplyError();
-  return { now, found: rows.map((row) => decodeTask(decodeList(row), now)) };
+  if (taskReplies.length !== expectedCount) throw malformedReplyError();
+  return { now, found: taskReplies.map((taskReply) => decodeTask(decodeList(taskReply), now)) };
 }
 
 function decodeTask(fields: readonly Reply[], now: number): DecodedTask | null {
@@ -128,7 +128,7 @@ function decodeTask(fields: readonly Reply[], now: number): DecodedTask | null {
     lock,
     ...extraFields
   ] = fields;
-  const [resultTypesJson, fingerprint, sharedAttempt, expiry] = extraFields;
+  const [resultTypesJson, fingerprint, sharedAttemptField, expiresAtField] = extraFields;
   const knownState = TASK_STATES.find((item) => item === state) ?? "unknown";
   const isOverdue = knownState === "running" && now >= decodeIntegerField(deadline);
   return {
@@ -138,10 +138,10 @@ function decodeTask(fields: readonly Reply[], now: number): DecodedTask | null {
     once: {
       fence: decodeOptionalInteger(fence) ?? 0,
       ...(resultTypesJson && { resultTypes: decodeString(resultTypesJson) }),
-      ...(sharedAttempt && {
-        shared: { attempt: decodeIntegerField(sharedAttempt), fingerprint: decodeString(fingerprint) },
+      ...(sharedAttemptField && {
+        shared: { attempt: decodeIntegerField(sharedAttemptField), fingerprint: decodeString(fingerprint) },
       }),
-      ...(expiry && { keptUntil: decodeIntegerField(expiry) }),
+      ...(expiresAtField && { keptUntil: decodeIntegerField(expiresAtField) }),
     },
     record: {
       state: isOverdue ? "abandoned" : knownState,
@@ -159,24 +159,25 @@ function decodeTask(fields: readonly Reply[], now: number): DecodedTask | null {
 export type DecodedJob = JobHistory & { readonly job: string; readonly unknown: boolean };
 
 export function decodeHistories(reply: Reply, jobs: readonly string[]): DecodedJob[] {
-  const [serverTime, ...rows] = decodeList(reply);
+  const [serverTime, ...jobReplies] = decodeList(reply);
   const now = decodeIntegerField(serverTime);
-  if (rows.length !== jobs.length) throw malformedReplyError();
+  if (jobReplies.length !== jobs.length) throw malformedReplyError();
   return jobs.map((job, i) => {
     const [
       cronExpression,
       timeZoneName,
       lastSucceededAt,
       scheduledSince,
-      keptUntil,
+      scheduleExpiresAt,
       lastFailedAt,
       errorText,
       missedAfterField,
       succeededUntil,
       ...runIdsAndLines
-    ] = decodeList(rows[i]);
+    ] = decodeList(jobReplies[i]);
     const unknown = cronExpression === "newer" && timeZoneName === undefined;
-    const isScheduled = !unknown && now < (decodeOptionalInteger(keptUntil) ?? Number.POSITIVE_INFINITY);
+    const isScheduled =
+      !unknown && now < (decodeOptionalInteger(scheduleExpiresAt) ?? Number.POSITIVE_INFINITY);
     const runs: RunRecord[] = [];
     for (let offset = 0; offset + 1 < runIdsAndLines.length; offset += 2) {
       const run = decodeRun(
@@ -216,11 +217,11 @@ export interface RunDetails {
 }
 
 /** Returns `undefined` for a run that's invalid or in a newer format, so other runs can still be shown. */
-function decodeRun(job: string, id: string, line: string): RunRecord | undefined {
+function decodeRun(job: string, id: string, runLine: string): RunRecord | undefined {
   const [, state, skipReasonText, attempt, fence, startedAt, endedAt, scheduledAt, json] =
-    RUN_LINE_PATTERN.exec(line) ?? [];
-  const details = json === undefined ? undefined : decodeRunDetails(json);
-  if (!state || !details) return undefined;
+    RUN_LINE_PATTERN.exec(runLine) ?? [];
+  const runDetails = json === undefined ? undefined : decodeRunDetails(json);
+  if (!state || !runDetails) return undefined;
   const reason = SKIP_REASONS.find((item) => item === skipReasonText);
   return {
     id,
@@ -232,7 +233,7 @@ function decodeRun(job: string, id: string, line: string): RunRecord | undefined
     fence: decodeIntegerField(fence),
     startedAt: decodeIntegerField(startedAt),
     endedAt: decodeIntegerField(endedAt) || null,
-    ...details,
+    ...runDetails,
   };
 }
 
@@ -250,17 +251,21 @@ function decodeRunDetails(json: string): RunDetails | undefined {
   }
 }
 
-function decodeOptionalText(value: Reply | undefined): string | null {
-  return value === null || value === undefined || value === "" ? null : decodeString(value);
+function decodeOptionalText(replyField: Reply | undefined): string | null {
+  return replyField === null || replyField === undefined || replyField === ""
+    ? null
+    : decodeString(replyField);
 }
 
 /** Decodes an integer, including the string form that hashes store. */
-function decodeIntegerField(value: Reply | undefined): number {
-  return decodeInteger(typeof value === "string" && value !== "" ? Number(value) : value);
+function decodeIntegerField(replyField: Reply | undefined): number {
+  return decodeInteger(typeof replyField === "string" && replyField !== "" ? Number(replyField) : replyField);
 }
 
-function decodeOptionalInteger(value: Reply | undefined): number | null {
-  return value === null || value === "" || value === undefined ? null : decodeIntegerField(value);
+function decodeOptionalInteger(replyField: Reply | undefined): number | null {
+  return replyField === null || replyField === "" || replyField === undefined
+    ? null
+    : decodeIntegerField(replyField);
 }
 
 /** Records in a newer format are never modified. */

@@ -4,7 +4,7 @@ import type { CombinedCommands } from "./piggyback-task-commands.ts";
 import type { BeginAsk, BeginReply, FinishAsk } from "./task-commands.ts";
 
 /** One delivery. `id` stays the same across request retries. */
-export type JobCall = Pick<BeginAsk, "task" | "id" | "keepForMs" | "lockAtMostForMs">;
+export type JobDeliveryIdentity = Pick<BeginAsk, "task" | "id" | "keepForMs" | "lockAtMostForMs">;
 
 /** A delivery's first request. `ends` applies only if the request acquires the lock. */
 export interface DeliveryStartRequest extends Omit<StoreBeginRequest, "fence" | "round" | "held"> {
@@ -19,7 +19,7 @@ export interface DeliveryStartRequest extends Omit<StoreBeginRequest, "fence" | 
 export type DeliveryStartReply = BeginReply & { readonly isUnlisted?: true };
 
 export interface CombinedJobCommands
-  extends CombinedCommands<JobCall, DeliveryStartRequest, DeliveryStartReply, FinishAsk> {
+  extends CombinedCommands<JobDeliveryIdentity, DeliveryStartRequest, DeliveryStartReply, FinishAsk> {
   /** Call after an `isUnlisted` reply. The job list is in another cluster slot, so it needs a separate request. */
   listJob?(request: BeginAsk, options: RunOptions): Promise<void>;
 }

@@ -15,14 +15,14 @@ export type FinishAndReleaseReply = PiggybackReleaseReply<FinishReply["state"]>;
  * Idempotent task commands that piggyback on acquiring and releasing the lock. `once` and jobs each have their own
  * request and reply types.
  */
-export interface CombinedCommands<Call, StartRequest extends Call, StartReply, EndRequest> {
+export interface CombinedCommands<CallIdentity, StartRequest extends CallIdentity, StartReply, EndRequest> {
   acquireAndBegin(
     request: StartRequest,
     ...acquireArgs: AcquireArguments
   ): Promise<PiggybackAcquireReply<StartReply>>;
   finishAndRelease(request: EndRequest, ...releaseArgs: ReleaseArguments): Promise<FinishAndReleaseReply>;
   /** Cancels any attempt that a call started. Used when the call fails after sending its start request. */
-  withdrawStart(call: Call, options: RunOptions): Promise<unknown>;
+  withdrawStart(callIdentity: CallIdentity, options: RunOptions): Promise<unknown>;
 }
 
 export function decodeFinishWithRelease({

@@ -30,7 +30,7 @@ export type ReadTasks = (
   withExpiry?: boolean,
 ) => Promise<TaskReadResult>;
 
-export function createBatcher(store: Store, namespace: string) {
+export function createSlotBatcher(store: Store, namespace: string) {
   const slotOf = createSlotLookup(store, namespace);
 
   /** Sends requests of up to `batchSize` rows each, grouped by the slot of each row's lock. */
@@ -40,10 +40,10 @@ export function createBatcher(store: Store, namespace: string) {
     lockNameFor: (row: Row) => string,
     sendBatch: (batch: readonly Row[]) => Promise<readonly T[]>,
   ): Promise<T[]> {
-    const batches = chunk(rows, batchSize).map((batch) =>
+    const batchPromises = chunk(rows, batchSize).map((batch) =>
       requestPerSlot(store, batch, (row) => slotOf(lockNameFor(row)), sendBatch),
     );
-    return (await Promise.all(batches)).flat();
+    return (await Promise.all(batchPromises)).flat();
   };
 }
 
@@ -52,18 +52,21 @@ export function createTaskReader(
   namespace: string,
   locks: InspectsLocks | undefined,
 ): ReadTasks {
-  const sendInBatches = createBatcher(store, namespace);
+  const sendInBatches = createSlotBatcher(store, namespace);
 
   async function readRecords(
     tasks: readonly Task[],
-    args: readonly number[],
+    scriptArgs: readonly number[],
     options: RunOptions,
   ): Promise<TaskReadResult> {
     let now = 0;
     const jobLockFor = (task: Task) => chooseLockName(task, "job");
     const found = await sendInBatches(tasks, TASKS_PER_SCRIPT, jobLockFor, async (batch) => {
       const keys = batch.map((task) => taskKeys(namespace, task)[0] ?? "");
-      const reply = decodeTaskRecords(await sendScript(store, lookScript, keys, args, options), batch.length);
+      const reply = decodeTaskRecords(
+        await sendScript(store, lookScript, keys, scriptArgs, options),
+        batch.length,
+      );
       now = reply.now;
       return reply.found;
     });
@@ -76,28 +79,28 @@ export function createTaskReader(
     options: RunOptions,
     withExpiry = false,
   ): Promise<TaskReadResult> {
-    const args = [Number(includeResults), Number(withExpiry)];
-    const firstRead = await readRecords(tasks, args, options);
-    const endedRuns = await findEndedRuns(store, namespace, locks, tasks, firstRead, options);
-    if (endedRuns.length === 0) return firstRead;
+    const scriptArgs = [Number(includeResults), Number(withExpiry)];
+    const firstReadResult = await readRecords(tasks, scriptArgs, options);
+    const endedRuns = await findEndedRuns(store, namespace, locks, tasks, firstReadResult, options);
+    if (endedRuns.length === 0) return firstReadResult;
     // A run may have finished normally and released its lock since the first read. If so, its outcome is recorded by
     // now, so read again before reporting any run as abandoned.
-    const { now, found } = await readRecords(tasks, args, options);
-    const hasEnded = (run: DecodedTask, i: number) => {
-      const earlierRun = firstRead.found[i];
+    const { now, found } = await readRecords(tasks, scriptArgs, options);
+    const hasRunEnded = (currentRun: DecodedTask, i: number) => {
+      const earlierRun = firstReadResult.found[i];
       return (
-        run.record.state === "running" &&
+        currentRun.record.state === "running" &&
         earlierRun &&
-        earlierRun.runId === run.runId &&
+        earlierRun.runId === currentRun.runId &&
         endedRuns.includes(earlierRun)
       );
     };
-    return { now, found: found.map((run, i) => (run && hasEnded(run, i) ? asAbandoned(run) : run)) };
+    return { now, found: found.map((run, i) => (run && hasRunEnded(run, i) ? asAbandoned(run) : run)) };
   };
 }
 
-function asAbandoned(run: DecodedTask): DecodedTask {
-  return { ...run, record: { ...run.record, state: "abandoned" } };
+function asAbandoned(runningTask: DecodedTask): DecodedTask {
+  return { ...runningTask, record: { ...runningTask.record, state: "abandoned" } };
 }
 
 export function chunk<T>(items: readonly T[], chunkSize: number): readonly T[][] {
@@ -151,18 +154,20 @@ async function findEndedRuns(
     return task && run?.record.state === "running" ? { run, name: chooseLockName(task, run.lock) } : [];
   });
   if (runningTasks.length === 0) return [];
-  const hasEnded = (run: DecodedTask, lock: LockState | undefined) => {
+  const hasRunEnded = (runningTask: DecodedTask, lock: LockState | undefined) => {
     if ((lock?.kind ?? "unused") === "unused")
-      return lock !== undefined && now - (run.record.startedAt ?? now) > LOCK_RETENTION_MS;
-    return lock?.holders.every(({ fence }) => fence !== run.fence);
+      return lock !== undefined && now - (runningTask.record.startedAt ?? now) > LOCK_RETENTION_MS;
+    return lock?.holders.every(({ fence }) => fence !== runningTask.fence);
   };
   const names = [...new Set(runningTasks.map(({ name }) => name))];
   // Without permission to read locks, assume a run is active until its deadline.
   const lockStates = await inspectLocks(store, namespace, names, options).catch(() => []);
-  const endedRuns = runningTasks.filter(({ name, run }) => hasEnded(run, lockStates[names.indexOf(name)]));
+  const endedRuns = runningTasks.filter(({ name, run }) => hasRunEnded(run, lockStates[names.indexOf(name)]));
   if (!locks) return endedRuns.map(({ run }) => run);
   const isEndConfirmed = await Promise.all(
-    endedRuns.map(async ({ name, run }) => hasEnded(run, await locks.inspect(name).catch(() => undefined))),
+    endedRuns.map(async ({ name, run }) =>
+      hasRunEnded(run, await locks.inspect(name).catch(() => undefined)),
+    ),
   );
   return endedRuns.flatMap(({ run }, i) => (isEndConfirmed[i] ? run : []));
 }

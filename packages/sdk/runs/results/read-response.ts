@@ -19,9 +19,9 @@ export async function readBodyUpTo(
   const chunks: Bytes[] = [];
   let totalBytes = 0;
   try {
-    for (let result = await reader.read(); !result.done; result = await reader.read()) {
-      chunks.push(result.value);
-      totalBytes += result.value.length;
+    for (let readResult = await reader.read(); !readResult.done; readResult = await reader.read()) {
+      chunks.push(readResult.value);
+      totalBytes += readResult.value.length;
       if (totalBytes <= maxBytes) continue;
       reader.releaseLock();
       return { longer: prependChunks(chunks, body) };
@@ -66,11 +66,11 @@ const COOKIE_HEADER = /(^|-)cookie2?$/;
 export function headersToStore({ headers, url }: Pick<Response, "headers" | "url">): [string, string][] {
   // A response with a URL came from `fetch`, which already decompressed the body.
   const excludedHeaders = url === "" ? TRANSFER_HEADERS : [...TRANSFER_HEADERS, "content-encoding"];
-  const entries = [...headers];
-  const cookies = entries.flatMap(([name, value]) =>
+  const headerEntries = [...headers];
+  const cookies = headerEntries.flatMap(([name, value]) =>
     COOKIE_HEADER.test(name) ? (/^[^;=]+=[^;]*/.exec(value) ?? []) : [],
   );
   const isCookie = (name: string, value: string) =>
     COOKIE_HEADER.test(name) || cookies.some((cookie) => value.startsWith(cookie));
-  return entries.filter(([name, value]) => !excludedHeaders.includes(name) && !isCookie(name, value));
+  return headerEntries.filter(([name, value]) => !excludedHeaders.includes(name) && !isCookie(name, value));
 }

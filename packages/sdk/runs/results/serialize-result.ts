@@ -1,5 +1,5 @@
 import { HoldfastError } from "../../core/index.ts";
-import { type Codecs, FULL_CODECS, LEGACY_CODECS } from "./value-codecs.ts";
+import { ALL_CODECS, type Codecs, LEGACY_CODECS } from "./value-codecs.ts";
 
 // Results are stored as JSON. Values that JSON would change, such as a Date or BigInt, are listed separately by path
 // and type, so legacy builds that ignore the list can still read plain JSON.
@@ -18,7 +18,7 @@ type ValuePath = readonly (string | number)[];
 export function encodeResult(result: unknown, maxLength: number, codecsByType = LEGACY_CODECS): StoredResult {
   if (result === undefined) return { json: null };
   const codecs = Object.entries(codecsByType);
-  const state: EncoderState = {
+  const encoderState: EncoderState = {
     codecs,
     path: [],
     typeEntries: [],
@@ -29,7 +29,7 @@ export function encodeResult(result: unknown, maxLength: number, codecsByType = 
   };
   let json: string | undefined;
   try {
-    json = JSON.stringify(toJsonValue(result, state));
+    json = JSON.stringify(toJsonValue(result, encoderState));
   } catch (error) {
     return unstorableResult(error);
   }
@@ -39,7 +39,10 @@ export function encodeResult(result: unknown, maxLength: number, codecsByType = 
       json: null,
       dropReason: `its JSON has ${json.length} characters, but the limit is ${maxLength}`,
     };
-  return { json, types: state.typeEntries.length > 0 ? `[${state.typeEntries.join()}]` : undefined };
+  return {
+    json,
+    types: encoderState.typeEntries.length > 0 ? `[${encoderState.typeEntries.join()}]` : undefined,
+  };
 }
 
 export function unstorableResult(error: unknown): StoredResult {
@@ -64,65 +67,66 @@ interface EncoderState {
   typesLength: number;
 }
 
-function toJsonValue(value: unknown, state: EncoderState): unknown {
+function toJsonValue(value: unknown, encoderState: EncoderState): unknown {
   if (isPlainValue(value)) {
-    addLength(state, typeof value === "string" ? value.length + 1 : 1);
+    addLength(encoderState, typeof value === "string" ? value.length + 1 : 1);
     return value;
   }
-  if (state.ancestors.has(value)) throw new Error("it has a circular reference");
-  state.ancestors.add(value);
-  const jsonValue = encodeByType(value, state);
-  state.ancestors.delete(value);
+  if (encoderState.ancestors.has(value)) throw new Error("it has a circular reference");
+  encoderState.ancestors.add(value);
+  const jsonValue = encodeByType(value, encoderState);
+  encoderState.ancestors.delete(value);
   return jsonValue;
 }
 
-function encodeByType(value: unknown, state: EncoderState): unknown {
-  const [type, codec] = state.codecs.find(([, { matches }]) => matches(value)) ?? [];
+function encodeByType(value: unknown, encoderState: EncoderState): unknown {
+  const [type, codec] = encoderState.codecs.find(([, { matches }]) => matches(value)) ?? [];
   if (type !== undefined && codec) {
-    checkLength(state, codec.minLength?.(value as never) ?? 0);
-    const jsonValue = value === undefined ? undefined : toJsonValue(codec.encode(value as never), state);
-    recordType(state, type);
+    checkLength(encoderState, codec.minLength?.(value as never) ?? 0);
+    const jsonValue =
+      value === undefined ? undefined : toJsonValue(codec.encode(value as never), encoderState);
+    recordType(encoderState, type);
     return jsonValue;
   }
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) {
-    addLength(state, 2);
-    return Array.from(value, (child, i) => encodeChild(i, child, state));
+    addLength(encoderState, 2);
+    return Array.from(value, (child, i) => encodeChild(i, child, encoderState));
   }
   const { toJSON } = value as { toJSON?: unknown };
   const toJsonResult: unknown = typeof toJSON === "function" ? toJSON.call(value) : value;
-  if (toJsonResult !== value) return toJsonValue(toJsonResult, state);
-  if (hasHiddenContent(value)) throw new Error(`it contains a ${className(value)}`);
-  addLength(state, 2);
+  if (toJsonResult !== value) return toJsonValue(toJsonResult, encoderState);
+  if (hasNonFieldContent(value)) throw new Error(`it contains a ${classNameOf(value)}`);
+  addLength(encoderState, 2);
   return Object.fromEntries(
-    Object.keys(value).map((key) => [key, encodeChild(key, Reflect.get(value, key), state)]),
+    Object.keys(value).map((key) => [key, encodeChild(key, Reflect.get(value, key), encoderState)]),
   );
 }
 
-function encodeChild(key: string | number, child: unknown, state: EncoderState): unknown {
-  state.path.push(key);
-  const jsonValue = toJsonValue(child, state);
-  state.path.pop();
+function encodeChild(key: string | number, child: unknown, encoderState: EncoderState): unknown {
+  encoderState.path.push(key);
+  const jsonValue = toJsonValue(child, encoderState);
+  encoderState.path.pop();
   // JSON omits fields without a value, so their keys don't count toward the length.
   const hasValue = !["undefined", "function", "symbol"].includes(typeof jsonValue);
-  if (typeof key === "string" && hasValue) addLength(state, key.length + '"":'.length);
+  if (typeof key === "string" && hasValue) addLength(encoderState, key.length + '"":'.length);
   return jsonValue;
 }
 
-function addLength(state: EncoderState, addedLength: number): void {
-  checkLength(state, addedLength);
-  state.length += addedLength;
+function addLength(encoderState: EncoderState, addedLength: number): void {
+  checkLength(encoderState, addedLength);
+  encoderState.length += addedLength;
 }
 
 function checkLength({ length, maxLength }: EncoderState, addedLength: number): void {
   if (length + addedLength > maxLength) throw new Error(`its JSON exceeds ${maxLength} characters`);
 }
 
-function recordType(state: EncoderState, type: string): void {
-  const entry = JSON.stringify([state.path, type]);
-  state.typeEntries.push(entry);
-  state.typesLength += entry.length + 1;
-  if (state.typesLength > MAX_TYPES_LENGTH) throw new Error("it has too many non-JSON values");
+function recordType(encoderState: EncoderState, type: string): void {
+  const typeEntry = JSON.stringify([encoderState.path, type]);
+  encoderState.typeEntries.push(typeEntry);
+  encoderState.typesLength += typeEntry.length + 1;
+  if (encoderState.typesLength > MAX_TYPES_LENGTH) throw new Error("it has too many non-JSON values");
 }
 
 function isPlainValue(value: unknown): boolean {
@@ -130,7 +134,7 @@ function isPlainValue(value: unknown): boolean {
 }
 
 /** Whether an object has content outside its fields, like a Response or Error. */
-function hasHiddenContent(value: object): boolean {
+function hasNonFieldContent(value: object): boolean {
   const prototype = Object.getPrototypeOf(value);
   if (prototype === null || Object.getPrototypeOf(prototype) === null) return false;
   // `Symbol.toStringTag` identifies built-in classes. Instances of user classes are stored as their fields.
@@ -138,7 +142,7 @@ function hasHiddenContent(value: object): boolean {
 }
 
 /** Prefers the built-in name because libraries replace some classes with their own. */
-function className(value: { readonly [Symbol.toStringTag]?: string }): string {
+function classNameOf(value: { readonly [Symbol.toStringTag]?: string }): string {
   return value[Symbol.toStringTag] ?? value.constructor.name;
 }
 
@@ -146,23 +150,23 @@ function className(value: { readonly [Symbol.toStringTag]?: string }): string {
 export function decodeResult(json: string | null, types?: string): unknown {
   if (json === null) return undefined;
   try {
-    const root = { value: JSON.parse(json) as unknown };
+    const rootWrapper = { value: JSON.parse(json) as unknown };
     for (const [path, type] of JSON.parse(types ?? "[]") as [ValuePath, string][])
-      restoreTypedValue(root, ["value", ...path], type);
-    return root.value;
+      restoreTypedValue(rootWrapper, ["value", ...path], type);
+    return rootWrapper.value;
   } catch {
     throw new HoldfastError("unavailable", "the stored result is not JSON.");
   }
 }
 
 /** Follows only own properties, so keys like `__proto__` are treated as data. */
-function restoreTypedValue(root: object, path: ValuePath, type: string): void {
+function restoreTypedValue(rootWrapper: object, path: ValuePath, type: string): void {
   const getOwnProperty = (parent: object, key: string | number) =>
     Object.getOwnPropertyDescriptor(parent, key)?.value;
-  const parent: object = path.slice(0, -1).reduce(getOwnProperty, root);
+  const parent: object = path.slice(0, -1).reduce(getOwnProperty, rootWrapper);
   const key = path.at(-1) ?? "";
   // Leave types from newer versions as plain JSON.
-  if (!Object.hasOwn(FULL_CODECS, type)) return;
-  const value = FULL_CODECS[type]?.decode(getOwnProperty(parent, key) as never);
+  if (!Object.hasOwn(ALL_CODECS, type)) return;
+  const value = ALL_CODECS[type]?.decode(getOwnProperty(parent, key) as never);
   Object.defineProperty(parent, key, { value, enumerable: true, writable: true, configurable: true });
 }

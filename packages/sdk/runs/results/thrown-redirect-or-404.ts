@@ -9,7 +9,7 @@ export interface ThrownAnswer {
 }
 
 /** A stored redirect or 404, with everything needed to throw an equivalent value on replay. */
-export type StoredThrow = ThrownAnswer &
+export type StoredRedirectOr404 = ThrownAnswer &
   (
     | { readonly form: "next"; readonly digest: string }
     /** React Router and Remix. */
@@ -17,11 +17,11 @@ export type StoredThrow = ThrownAnswer &
     | { readonly form: "sveltekit" }
   );
 
-export class ThrownSuccess {
+export class ThrownRedirectOr404 {
   readonly thrown: unknown;
-  readonly stored: StoredThrow;
+  readonly stored: StoredRedirectOr404;
 
-  constructor(thrown: unknown, stored: StoredThrow) {
+  constructor(thrown: unknown, stored: StoredRedirectOr404) {
     this.thrown = thrown;
     this.stored = stored;
   }
@@ -37,16 +37,16 @@ const NEXT_NOT_FOUND_DIGESTS: readonly unknown[] = ["NEXT_HTTP_ERROR_FALLBACK;40
 /** Set by React Router's `redirectDocument()` and `replace()`. Other headers, such as cookies, aren't stored. */
 const NAVIGATION_HEADERS = ["x-remix-reload-document", "x-remix-replace"];
 
-export function asThrownSuccess(thrownValue: unknown): ThrownSuccess | undefined {
+export function asRedirectOr404(thrownValue: unknown): ThrownRedirectOr404 | undefined {
   if (typeof thrownValue !== "object" || thrownValue === null) return undefined;
   const storedThrow =
     describeNextJsThrow(thrownValue) ??
     describeResponseThrow(thrownValue) ??
     describeSvelteKitThrow(thrownValue);
-  return storedThrow && new ThrownSuccess(thrownValue, storedThrow);
+  return storedThrow && new ThrownRedirectOr404(thrownValue, storedThrow);
 }
 
-function describeNextJsThrow({ digest }: { digest?: unknown }): StoredThrow | undefined {
+function describeNextJsThrow({ digest }: { digest?: unknown }): StoredRedirectOr404 | undefined {
   if (typeof digest !== "string") return undefined;
   if (NEXT_NOT_FOUND_DIGESTS.includes(digest)) return { form: "next", digest, status: NOT_FOUND_STATUS };
   if (!digest.startsWith("NEXT_REDIRECT;")) return undefined;
@@ -57,7 +57,7 @@ function describeNextJsThrow({ digest }: { digest?: unknown }): StoredThrow | un
 function describeResponseThrow(thrownValue: {
   type?: unknown;
   init?: ResponseInit | null;
-}): StoredThrow | undefined {
+}): StoredRedirectOr404 | undefined {
   // React Router's `data(…, { status: 404 })`.
   if (thrownValue.type === "DataWithResponseInit" && thrownValue.init?.status === NOT_FOUND_STATUS)
     return { form: "response", status: NOT_FOUND_STATUS };
@@ -79,7 +79,7 @@ function describeResponseThrow(thrownValue: {
 function describeSvelteKitThrow(thrownValue: {
   status?: unknown;
   location?: unknown;
-}): StoredThrow | undefined {
+}): StoredRedirectOr404 | undefined {
   if (thrownValue instanceof Error) return undefined;
   const { status, location } = thrownValue;
   const fieldNames = Object.keys(thrownValue).sort().join();
@@ -95,12 +95,12 @@ function isRedirect(status: unknown): status is number {
   return typeof status === "number" && status >= 300 && status <= 308;
 }
 
-export function toThrownResponse({ status, location }: StoredThrow): ThrownAnswer {
+export function toThrownResponse({ status, location }: StoredRedirectOr404): ThrownAnswer {
   return { status, ...(location !== undefined && { location }) };
 }
 
 /** Returns the value to throw on replay, so later callers get the same redirect or 404. */
-export function recreateThrow(storedThrow: StoredThrow): unknown {
+export function recreateThrow(storedThrow: StoredRedirectOr404): unknown {
   const { status, location } = storedThrow;
   if (storedThrow.form === "next") {
     const message = location === undefined ? storedThrow.digest : "NEXT_REDIRECT";

@@ -84,12 +84,12 @@ const BUFFER_VIEW_NAMES = [
   "DataView",
 ];
 
-export const FULL_CODECS: Codecs = /* @__PURE__ */ createFullCodecs();
+export const ALL_CODECS: Codecs = /* @__PURE__ */ createAllCodecs();
 
-function createFullCodecs(): Codecs {
-  const viewCodecs = BUFFER_VIEW_NAMES.map((name) => {
-    const toView = (bytes: Uint8Array) => new (Reflect.get(globalThis, name))(bytes.buffer);
-    return [`base64 ${name}`, base64Codec(hasTypeTag(name), toView)];
+function createAllCodecs(): Codecs {
+  const bufferViewCodecs = BUFFER_VIEW_NAMES.map((name) => {
+    const toBufferView = (bytes: Uint8Array) => new (Reflect.get(globalThis, name))(bytes.buffer);
+    return [`base64 ${name}`, base64Codec(hasTypeTag(name), toBufferView)];
   });
   return {
     Response: {
@@ -99,7 +99,7 @@ function createFullCodecs(): Codecs {
     } satisfies Codec,
     "base64 ArrayBuffer": base64Codec(hasTypeTag("ArrayBuffer"), (bytes) => bytes.buffer),
     "base64 Buffer": base64Codec(isBuffer, toBuffer),
-    ...Object.fromEntries(viewCodecs),
+    ...Object.fromEntries(bufferViewCodecs),
     ...LEGACY_CODECS,
   };
 }

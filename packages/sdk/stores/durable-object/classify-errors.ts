@@ -21,9 +21,9 @@ export function checkBinding(binding: HoldfastBinding | undefined): asserts bind
   // Checking `idFromName` isn't enough, because stubs and service bindings appear to have every method. They also have
   // `fetch`, which a Durable Object binding doesn't.
   if (typeof binding?.idFromName === "function" && !("fetch" in binding)) return;
-  const receivedDescription = binding === undefined ? "undefined" : "something else";
+  const argumentDescription = binding === undefined ? "undefined" : "something else";
   throw invalid(
-    `durableObjectStore needs a Durable Object binding, such as env.HOLDFAST, but got ${receivedDescription}. ` +
+    `durableObjectStore needs a Durable Object binding, such as env.HOLDFAST, but got ${argumentDescription}. ` +
       'A "store" function gets env as its second argument: (_, env) => durableObjectStore(env.HOLDFAST). In Hono, ' +
       `use c.env. If you're using the right env, the binding may be missing. ${BINDING_INSTRUCTIONS} ` +
       "In Node tests, replace the binding in env with a memoryStore().",
@@ -53,8 +53,8 @@ export function checkStorage(storage: Storage): void {
 }
 
 function wrongClassError(explanation: string, options?: ErrorOptions): HoldfastError {
-  const problem = `durableObjectStore's binding must point to the HoldfastObject class, with SQLite storage (${explanation}).`;
-  return new HoldfastError("invalid-argument", `${problem} ${BINDING_INSTRUCTIONS}`, options);
+  const problemMessage = `durableObjectStore's binding must point to the HoldfastObject class, with SQLite storage (${explanation}).`;
+  return new HoldfastError("invalid-argument", `${problemMessage} ${BINDING_INSTRUCTIONS}`, options);
 }
 
 /** Properties the runtime adds to errors from Durable Object calls. */
@@ -103,10 +103,10 @@ export function toRetryableFailure(error: unknown, requestBody: string): TryFail
   const cause = containsSecret(error, { token: "", body: requestBody }) ? undefined : error;
   // Check this before the error's flags: a retry would fail even if the runtime also reset the object.
   if (isQuotaFailure(error)) {
-    const advice = SPENDING_CAP_ERROR.test(message)
+    const quotaAdvice = SPENDING_CAP_ERROR.test(message)
       ? "Raise the cap"
       : "Change your plan, or wait for the daily reset at 00:00 UTC";
-    throw new HoldfastError("refused", `${failureMessage}. ${advice}.`, { cause, reason: "quota" });
+    throw new HoldfastError("refused", `${failureMessage}. ${quotaAdvice}.`, { cause, reason: "quota" });
   }
   if (overloaded) throw overloadError(explanation, { cause });
   // These errors are only identifiable by message.

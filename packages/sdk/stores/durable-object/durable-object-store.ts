@@ -20,9 +20,9 @@ import { checkNotOverloaded, clearOverload, recordOverload } from "./overload-co
 import { encodeTaggedJson } from "./tagged-json.ts";
 import {
   decodeResponse,
-  OBJECT_URL,
   PROTOCOL_VERSION,
   protocolVersionOf,
+  STUB_REQUEST_URL,
   versionHeaders,
   versionMismatchError,
 } from "./wire-protocol.ts";
@@ -69,9 +69,11 @@ export function durableObjectStore(binding: HoldfastBinding | Store): Store {
   if (isStore(binding)) return binding;
   if (binding !== undefined) checkBinding(binding);
   return {
-    ...createCommandStore("durableObjectStore()", (call, options) => sendCommand(binding, call, options)),
-    subscribe: createSubscribe(systemClock, REQUEST_TIMEOUT_MS, (...request) =>
-      listenToChannel(binding, ...request),
+    ...createCommandStore("durableObjectStore()", (commandCall, options) =>
+      sendCommand(binding, commandCall, options),
+    ),
+    subscribe: createSubscribe(systemClock, REQUEST_TIMEOUT_MS, (...listenArgs) =>
+      listenToChannel(binding, ...listenArgs),
     ),
     reportsRetries: true,
   };
@@ -84,11 +86,11 @@ function isStore(binding: HoldfastBinding | Store): binding is Store {
 
 async function sendCommand(
   binding: HoldfastBinding,
-  call: CommandCall,
+  commandCall: CommandCall,
   options: RunOptions,
 ): Promise<unknown> {
   checkBinding(binding);
-  const request = { method: "POST", headers: versionHeaders(), body: encodeTaggedJson(call) };
+  const requestInit = { method: "POST", headers: versionHeaders(), body: encodeTaggedJson(commandCall) };
   const { status, version, text } = await withRetries(
     systemClock,
     DEFAULT_RETRY_POLICY,
@@ -96,15 +98,15 @@ async function sendCommand(
     options,
     async (timeLimitMs) => {
       options.signal?.throwIfAborted();
-      checkNotOverloaded(binding, call);
+      checkNotOverloaded(binding, commandCall);
       options.onSend?.();
-      return withTimeLimit(systemClock, timeLimitMs, options, async (signal) => {
+      return withTimeLimit(systemClock, timeLimitMs, options, async (getSignal) => {
         try {
-          const response = await newStub(binding, call.namespace).fetch(OBJECT_URL, {
-            ...request,
-            signal: signal(),
+          const response = await newStub(binding, commandCall.namespace).fetch(STUB_REQUEST_URL, {
+            ...requestInit,
+            signal: getSignal(),
           });
-          clearOverload(binding, call.namespace);
+          clearOverload(binding, commandCall.namespace);
           return {
             answer: {
               status: response.status,
@@ -114,13 +116,13 @@ async function sendCommand(
           };
         } catch (error) {
           if (Object(error).overloaded && !isQuotaFailure(error))
-            recordOverload(binding, call.namespace, explainFailure(error, request.body));
-          return toRetryableFailure(error, request.body);
+            recordOverload(binding, commandCall.namespace, explainFailure(error, requestInit.body));
+          return toRetryableFailure(error, requestInit.body);
         }
       });
     },
   );
-  if (version === 0) throw unexpectedResponseError(status, text, request.body);
+  if (version === 0) throw unexpectedResponseError(status, text, requestInit.body);
   if (version > PROTOCOL_VERSION) throw versionMismatchError("the Durable Object", "this Worker");
   return decodeResponse(text);
 }
@@ -134,7 +136,7 @@ async function listenToChannel(
   // The namespace may contain colons, but the rest of the channel name has exactly one.
   const namespace = channel.split(":").slice(0, -2).join(":");
   const response = await newStub(binding, namespace).fetch(
-    `${OBJECT_URL}?${new URLSearchParams({ channel })}`,
+    `${STUB_REQUEST_URL}?${new URLSearchParams({ channel })}`,
     {
       headers: { ...versionHeaders(), upgrade: "websocket" },
     },

@@ -2,7 +2,7 @@ import { HoldfastError, hasCode, invalid } from "../../core/errors.ts";
 import { COMMANDS, type CommandCall, executeCommand } from "../memory/command-registry.ts";
 import { checkStorage, isQuotaFailure } from "./classify-errors.ts";
 import type { DurableObjectState, Socket } from "./cloudflare-types.ts";
-import { StoredDatabase } from "./storage/sqlite-database.ts";
+import { SqliteDatabase } from "./storage/sqlite-database.ts";
 import { ensureSweepScheduled, sweepExpiredRecords } from "./storage/sweep-expired-records.ts";
 import { decodeTaggedJson } from "./tagged-json.ts";
 import { acceptSubscriber, createBufferedChannels } from "./websocket-channels.ts";
@@ -44,11 +44,11 @@ export class HoldfastObject {
    * @internal
    */
   declare readonly __DURABLE_OBJECT_BRAND: never;
-  readonly #state: DurableObjectState;
+  readonly #objectState: DurableObjectState;
 
   /** Called by the runtime with the object's `DurableObjectState`. */
   constructor(state: object, _env?: unknown) {
-    this.#state = state as DurableObjectState;
+    this.#objectState = state as DurableObjectState;
   }
 
   /** Runs a command or opens a subscription for {@link durableObjectStore}. */
@@ -57,7 +57,7 @@ export class HoldfastObject {
       const body = await request.text();
       checkCallerVersion(request);
       const channel = new URL(request.url).searchParams.get("channel");
-      if (channel !== null) return acceptSubscriber(this.#state, channel);
+      if (channel !== null) return acceptSubscriber(this.#objectState, channel);
       return encodeResponse(await this.#runCommand(decodeTaggedJson(body) as CommandCall));
     } catch (error) {
       // Rethrow anything but a HoldfastError. The runtime logs it and tells the caller whether to retry.
@@ -68,7 +68,7 @@ export class HoldfastObject {
 
   /** Deletes expired records. */
   async alarm(): Promise<void> {
-    await sweepExpiredRecords(this.#state.storage, Date.now());
+    await sweepExpiredRecords(this.#objectState.storage, Date.now());
   }
 
   /** Completes the close handshake when a subscriber disconnects. */
@@ -77,32 +77,32 @@ export class HoldfastObject {
   }
 
   /** Nothing is awaited between the first read and the last message, so commands can't interleave. */
-  async #runCommand(call: CommandCall): Promise<Answer> {
-    if (!Object.hasOwn(COMMANDS, call.command))
+  async #runCommand(commandCall: CommandCall): Promise<Answer> {
+    if (!Object.hasOwn(COMMANDS, commandCall.command))
       throw versionMismatchError("the Worker", "its Durable Object");
-    const { storage } = this.#state;
+    const { storage } = this.#objectState;
     checkStorage(storage);
     const now = Date.now();
-    const channels = createBufferedChannels(this.#state);
-    const database = new StoredDatabase(storage, channels);
-    let result: Answer;
+    const channels = createBufferedChannels(this.#objectState);
+    const database = new SqliteDatabase(storage, channels);
+    let commandResult: Answer;
     try {
-      result = { reply: executeCommand(database, now, call) };
+      commandResult = { reply: executeCommand(database, now, commandCall) };
     } catch (error) {
       // A command can grant the lock to waiters before it throws `kind-mismatch`, so its changes must still be saved.
       // Any other error discards the changes.
       if (!hasCode(error, "kind-mismatch")) throw error;
-      result = toErrorResult(error);
+      commandResult = toErrorResult(error);
     }
     const hasSavedChanges = database.save();
     // The runtime holds back messages and the response until the writes are durable.
     channels.flush();
-    if (!hasSavedChanges) return result;
+    if (!hasSavedChanges) return commandResult;
     // Ignore quota errors, because the command is already stored. A later write sets the alarm.
     await ensureSweepScheduled(storage, now).catch((error) => {
       if (!isQuotaFailure(error)) throw error;
     });
-    return result;
+    return commandResult;
   }
 }
 

@@ -41,10 +41,11 @@ export function clearOverload(binding: HoldfastBinding, namespace: string): void
 
 /** @throws HoldfastError `unavailable` if the call must not be sent now. */
 export function checkNotOverloaded(binding: HoldfastBinding, { namespace, command }: CommandCall): void {
-  const overload = overloadsByBinding.get(binding)?.get(namespace);
-  if (overload === undefined || ESSENTIAL_COMMANDS.includes(command)) return;
+  const lastOverload = overloadsByBinding.get(binding)?.get(namespace);
+  if (lastOverload === undefined || ESSENTIAL_COMMANDS.includes(command)) return;
   // A Worker's clock can move backward.
-  if (Math.abs(systemClock.now() - overload.at) < COOLDOWN_MS) throw overloadError(overload.explanation);
+  if (Math.abs(systemClock.now() - lastOverload.at) < COOLDOWN_MS)
+    throw overloadError(lastOverload.explanation);
 }
 
 /** The message doesn't claim that nothing happened, because an earlier try may have taken effect. */

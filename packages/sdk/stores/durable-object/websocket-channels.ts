@@ -8,10 +8,10 @@ import { versionHeaders } from "./wire-protocol.ts";
 
 const WEBSOCKET_OPEN = 1;
 
-export function acceptSubscriber(state: DurableObjectState, channel: string): Response {
+export function acceptSubscriber(objectState: DurableObjectState, channel: string): Response {
   const { WebSocketPair } = globalThis as unknown as { WebSocketPair: new () => { 0: Socket; 1: Socket } };
   const { 0: clientSocket, 1: serverSocket } = new WebSocketPair();
-  state.acceptWebSocket(serverSocket, [sha1Hex(channel)]);
+  objectState.acceptWebSocket(serverSocket, [sha1Hex(channel)]);
   return new Response(null, {
     status: 101,
     headers: versionHeaders(),
@@ -20,10 +20,12 @@ export function acceptSubscriber(state: DurableObjectState, channel: string): Re
 }
 
 /** Buffers one command's messages until `flush`, so that no message announces a change that doesn't get saved. */
-export function createBufferedChannels(state: DurableObjectState): Database["channels"] & { flush(): void } {
+export function createBufferedChannels(
+  objectState: DurableObjectState,
+): Database["channels"] & { flush(): void } {
   const bufferedMessages: [channel: string, message: string][] = [];
   const findSubscribers = (channel: string) =>
-    state.getWebSockets(sha1Hex(channel)).filter(({ readyState }) => readyState === WEBSOCKET_OPEN);
+    objectState.getWebSockets(sha1Hex(channel)).filter(({ readyState }) => readyState === WEBSOCKET_OPEN);
   return {
     hasSubscriber: (channel) => findSubscribers(channel).length > 0,
     publish: (channel, message) => void bufferedMessages.push([channel, message]),

@@ -13,7 +13,7 @@ export const PROTOCOL_VERSION = 1;
 export const VERSION_HEADER = "holdfast-protocol";
 
 /** Stubs ignore the host. */
-export const OBJECT_URL = "https://holdfast.invalid/";
+export const STUB_REQUEST_URL = "https://holdfast.invalid/";
 
 export type Answer =
   | { readonly reply: unknown }
@@ -38,10 +38,10 @@ export function decodeResponse(text: string): unknown {
   return result.reply;
 }
 
-export function versionMismatchError(newerSide: string, olderSide: string): HoldfastError {
+export function versionMismatchError(newerPeerName: string, olderPeerName: string): HoldfastError {
   return new HoldfastError(
     "refused",
-    `${newerSide} runs a newer version of Holdfast, which ${olderSide} does not understand. This resolves once deployment ` +
+    `${newerPeerName} runs a newer version of Holdfast, which ${olderPeerName} does not understand. This resolves once deployment ` +
       "finishes. If the HoldfastObject class belongs to another Worker, deploy both with the same version.",
   );
 }

@@ -4,7 +4,7 @@ import { buildLockKeys } from "../../core/lock-names-and-keys.ts";
 import { isTaskLock } from "../../runs/commands/redis-key-names.ts";
 import type { Task } from "../../runs/commands/task-commands.ts";
 import type { CommandContext, Database } from "./database/database.ts";
-import { namesTable } from "./database/lock-names-table.ts";
+import { lockNamesTable } from "./database/lock-names-table.ts";
 import { runGuardedAction } from "./guard-command.ts";
 import { first } from "./is-first-command.ts";
 import { begin } from "./jobs/begin-attempt.ts";
@@ -35,8 +35,8 @@ export const COMMANDS = {
     leases.map((lease) => extend(context, lease)),
   release: (context: CommandContext, leases: readonly { readonly name: string }[], claim: Claim) =>
     leases.map(({ name }) => release(context, name, claim)).every(Boolean),
-  cancel(context: CommandContext, targets: readonly Target[], claim: Claim) {
-    for (const target of targets) cancel(context, target, claim);
+  cancel(context: CommandContext, lockTargets: readonly Target[], claim: Claim) {
+    for (const lockTarget of lockTargets) cancel(context, lockTarget, claim);
   },
   convert,
   resize,
@@ -67,7 +67,9 @@ export const COMMANDS = {
   finish,
   "remove-job": removeJob,
   reopen: (context: CommandContext, task: Task, force: boolean, lostAttemptIds: readonly string[]) =>
-    readWithRunningAttempts(context, lostAttemptIds, (hasEnded) => reopen(context, task, force, hasEnded)),
+    readWithRunningAttempts(context, lostAttemptIds, (isAttemptOver) =>
+      reopen(context, task, force, isAttemptOver),
+    ),
   look: (
     context: CommandContext,
     tasks: readonly Task[],
@@ -75,16 +77,18 @@ export const COMMANDS = {
     lostAttemptIds: readonly string[],
     details = false,
   ) =>
-    readWithRunningAttempts(context, lostAttemptIds, (hasEnded) => ({
+    readWithRunningAttempts(context, lostAttemptIds, (isAttemptOver) => ({
       now: context.now,
-      records: tasks.map((task) => readTaskRecord(context, task, { results, details }, hasEnded)),
+      records: tasks.map((task) => readTaskRecord(context, task, { results, details }, isAttemptOver)),
     })),
   history: (context: CommandContext, job: string, limit: number, lostAttemptIds: readonly string[]) =>
-    readWithRunningAttempts(context, lostAttemptIds, (hasEnded) =>
-      readHistory(context, job, limit, hasEnded),
+    readWithRunningAttempts(context, lostAttemptIds, (isAttemptOver) =>
+      readHistory(context, job, limit, isAttemptOver),
     ),
   jobs: (context: CommandContext, query: Parameters<typeof readJobs>[1], lostAttemptIds: readonly string[]) =>
-    readWithRunningAttempts(context, lostAttemptIds, (hasEnded) => readJobs(context, query, hasEnded)),
+    readWithRunningAttempts(context, lostAttemptIds, (isAttemptOver) =>
+      readJobs(context, query, isAttemptOver),
+    ),
 };
 
 export type Commands = typeof COMMANDS;
@@ -120,11 +124,11 @@ function listLockKeys(
   context: CommandContext,
   cursor: string,
   prefix: string,
-  count: number,
+  pageSize: number,
 ): [string, ...string[]] {
-  const page = namesTable(context).scan(cursor, count);
-  const listedNames = page.keys.filter((name) => !isFreeTaskLock(context, name));
-  const keys = listedNames.map((name) => buildLockKeys(context.namespace, name)[0] as string);
+  const page = lockNamesTable(context).scan(cursor, pageSize);
+  const listableLockNames = page.keys.filter((name) => !isFreeTaskLock(context, name));
+  const keys = listableLockNames.map((name) => buildLockKeys(context.namespace, name)[0] as string);
   return [page.cursor, ...keys.filter((key) => key.startsWith(prefix))];
 }
 

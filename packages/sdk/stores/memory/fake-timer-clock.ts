@@ -1,6 +1,6 @@
 import { backgroundTimer, type Clock, elapsedMs, instant, systemClock } from "../../core/clock.ts";
 import type { MemoryDatabase } from "./database/database.ts";
-import { namesTable } from "./database/lock-names-table.ts";
+import { lockNamesTable } from "./database/lock-names-table.ts";
 import { findLock } from "./lock/lock-state.ts";
 
 // Tests can fake timers, `Date`, and `performance` independently (`node:test` never fakes `performance`). If a store
@@ -30,8 +30,8 @@ interface ClockReading {
  * advances with `Date` too.
  */
 export function createFakeTimerAwareClock(): Clock {
-  let latestReading = 0;
-  let aheadOfPlatformMs = 0;
+  let latestClockTime = 0;
+  let platformClockOffsetMs = 0;
   /** The baseline for measuring elapsed time with `Date`. Each set of fake timers starts at its own date. */
   let dateBaseline: ClockReading | undefined;
   const now = () => {
@@ -40,29 +40,29 @@ export function createFakeTimerAwareClock(): Clock {
         ? dateBaseline.at + Date.now() - dateBaseline.date
         : 0;
     const platformNow = systemClock.now();
-    latestReading = Math.max(latestReading, platformNow + aheadOfPlatformMs, dateBasedNow);
+    latestClockTime = Math.max(latestClockTime, platformNow + platformClockOffsetMs, dateBasedNow);
     // Remember how far ahead of the platform clock we are, so later readings continue from here. This also stops the
     // clock from moving backward when a fake `performance` starts at 0.
-    aheadOfPlatformMs = latestReading - platformNow;
+    platformClockOffsetMs = latestClockTime - platformNow;
     if (hasFakeTimers() && dateBaseline?.setTimeout !== setTimeout)
-      dateBaseline = { setTimeout, at: latestReading, date: Date.now() };
-    return latestReading;
+      dateBaseline = { setTimeout, at: latestClockTime, date: Date.now() };
+    return latestClockTime;
   };
   return {
     ...systemClock,
     now,
-    setTimeout(fn, ms) {
-      const timerStart = { setTimeout, at: now(), date: Date.now() };
+    setTimeout(fn, delayMs) {
+      const timerStartReading = { setTimeout, at: now(), date: Date.now() };
       return systemClock.setTimeout(() => {
         // When a timer fires, its delay has elapsed even if no clock shows it.
-        if (timerStart.at + ms - now() >= TIMER_TOLERANCE_MS) {
-          latestReading = timerStart.at + ms;
+        if (timerStartReading.at + delayMs - now() >= TIMER_TOLERANCE_MS) {
+          latestClockTime = timerStartReading.at + delayMs;
           // Measure `Date` from this timer's start, because the test may have set the date back since `dateBaseline`
           // was recorded.
-          dateBaseline = timerStart;
+          dateBaseline = timerStartReading;
         }
         fn();
-      }, ms);
+      }, delayMs);
     },
   };
 }
@@ -78,12 +78,12 @@ export function createStoreTimeSource(clock: Clock, database: MemoryDatabase): (
     const wallTime = clock.wall();
     const monotonicTime = Math.floor(timeAnchor.time + elapsedMs(clock, timeAnchor.at));
     if (Math.abs(wallTime - monotonicTime) <= DATE_RESOLUTION_MS) return wallTime;
-    const leaseEnds = listLeaseEnds(database, monotonicTime);
-    if (leaseEnds.some((leaseEnd) => leaseEnd > monotonicTime)) return monotonicTime;
+    const leaseExpiryTimes = listLeaseExpiryTimes(database, monotonicTime);
+    if (leaseExpiryTimes.some((leaseExpiryTime) => leaseExpiryTime > monotonicTime)) return monotonicTime;
     // Follow the jump in `Date`. But if an expired lease is still stored, don't go backward, because that would revive
     // the lease.
     timeAnchor = {
-      time: leaseEnds.length > 0 ? Math.max(wallTime, monotonicTime) : wallTime,
+      time: leaseExpiryTimes.length > 0 ? Math.max(wallTime, monotonicTime) : wallTime,
       at: instant(clock),
     };
     return timeAnchor.time;
@@ -91,7 +91,7 @@ export function createStoreTimeSource(clock: Clock, database: MemoryDatabase): (
 }
 
 /**
- * The interval of the `watchLeaseEnds` timer. It's short because some tests run all pending timers. If one timer lasted
+ * The interval of the `watchLeaseExpiry` timer. It's short because some tests run all pending timers. If one timer lasted
  * as long as the lease, running it would advance the clock far enough to expire the lease.
  */
 const WATCH_INTERVAL_MS = 1000;
@@ -100,12 +100,13 @@ const WATCH_INTERVAL_MS = 1000;
  * If a test fakes timers but not `Date`, only a timer can reveal elapsed time. The returned function, called after each
  * command, keeps a timer running until the last lease ends.
  */
-export function watchLeaseEnds(clock: Clock, database: MemoryDatabase, now: () => number): () => void {
+export function watchLeaseExpiry(clock: Clock, database: MemoryDatabase, now: () => number): () => void {
   let latestTimer: unknown;
   return function scheduleLeaseTimer() {
     if (!hasFakeTimers() || Date !== PlatformDate) return;
     const storeTime = now();
-    if (!listLeaseEnds(database, storeTime).some((leaseEnd) => leaseEnd > storeTime)) return;
+    if (!listLeaseExpiryTimes(database, storeTime).some((leaseExpiryTime) => leaseExpiryTime > storeTime))
+      return;
     // Ignore earlier timers instead of clearing them. If a timer was created before `node:test` reset its fake timers,
     // clearing it removes the wrong timer.
     const timer = backgroundTimer(
@@ -117,11 +118,11 @@ export function watchLeaseEnds(clock: Clock, database: MemoryDatabase, now: () =
   };
 }
 
-function listLeaseEnds(database: MemoryDatabase, now: number): number[] {
+function listLeaseExpiryTimes(database: MemoryDatabase, now: number): number[] {
   const namespaces = new Set([...database.tables.keys()].map((key) => key.slice(0, key.indexOf(" "))));
   return [...namespaces].flatMap((namespace) => {
     const context = { database, namespace, now };
-    const locks = namesTable(context)
+    const locks = lockNamesTable(context)
       .scan("0", Number.POSITIVE_INFINITY)
       .keys.map((name) => findLock(context, name));
     return locks.flatMap((lock) => lock?.holders.map(({ expiresAt }) => expiresAt) ?? []);

@@ -1,7 +1,7 @@
 import type { LatchAsk } from "../../core/commands/lock-commands.ts";
 import { latchChannel } from "../../core/commands/notification-channels.ts";
 import { type CommandContext, publish } from "./database/database.ts";
-import { kindMismatchError, namesTable } from "./database/lock-names-table.ts";
+import { kindMismatchError, lockNamesTable } from "./database/lock-names-table.ts";
 
 /** A latch is created by its first countdown. It opens at zero and stays open until it expires. */
 export interface Latch {
@@ -44,24 +44,25 @@ function countDown(
     latch.remaining = Math.max(latch.remaining - n, 0);
     latch.counted.set(attempt, latch.remaining);
     extendExpiry(context, latch, keepMs);
-    namesTable(context).set(name, latch);
+    lockNamesTable(context).set(name, latch);
   }
   const remainingCount = latch.counted.get(attempt) ?? 0;
   if (remainingCount === 0) publish(context, latchChannel(name), "ask");
   return remainingCount;
 }
 
-function extendExpiry({ now }: CommandContext, latch: Latch, keepMs: number): void {
-  latch.keepMs = Math.max(latch.keepMs, keepMs);
+function extendExpiry({ now }: CommandContext, latch: Latch, retentionMs: number): void {
+  latch.keepMs = Math.max(latch.keepMs, retentionMs);
   latch.keptUntil = now + latch.keepMs;
 }
 
 /** @throws HoldfastError `kind-mismatch` if the name belongs to a lock, or a latch with a different count. */
 function findLatch(context: CommandContext, name: string, count: number): Latch | undefined {
-  const nameRecord = namesTable(context).get(name);
-  if (!nameRecord || nameRecord.kind === "unused") return undefined;
-  if (nameRecord.kind !== "latch" || nameRecord.capacity !== count) throw kindMismatchError(name, nameRecord);
-  return nameRecord as Latch;
+  const lockOrLatch = lockNamesTable(context).get(name);
+  if (!lockOrLatch || lockOrLatch.kind === "unused") return undefined;
+  if (lockOrLatch.kind !== "latch" || lockOrLatch.capacity !== count)
+    throw kindMismatchError(name, lockOrLatch);
+  return lockOrLatch as Latch;
 }
 
 function newLatch({ count }: LatchAsk): Latch {

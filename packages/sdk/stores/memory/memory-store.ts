@@ -6,7 +6,7 @@ import { checkKnown } from "../../core/validate-arguments.ts";
 import { createCommandStore } from "./client/command-store.ts";
 import { executeCommand } from "./command-registry.ts";
 import { createDatabase, type MemoryDatabase } from "./database/database.ts";
-import { createFakeTimerAwareClock, createStoreTimeSource, watchLeaseEnds } from "./fake-timer-clock.ts";
+import { createFakeTimerAwareClock, createStoreTimeSource, watchLeaseExpiry } from "./fake-timer-clock.ts";
 
 /** Options for `memoryStore`. */
 export interface MemoryStoreOptions {
@@ -40,19 +40,19 @@ export function memoryStore(options: MemoryStoreOptions = {}): Store {
 
 function createStoreWithSharedClock(database: MemoryDatabase): StoreWithClock {
   const sharedClock = createFakeTimerAwareClock();
-  const now = createStoreTimeSource(sharedClock, database);
-  const store = createStoreFromDatabase(database, now);
-  const afterCommand = watchLeaseEnds(sharedClock, database, now);
-  return { ...store, run: (...request) => store.run(...request).finally(afterCommand), sharedClock };
+  const getStoreTime = createStoreTimeSource(sharedClock, database);
+  const store = createStoreFromDatabase(database, getStoreTime);
+  const scheduleLeaseTimer = watchLeaseExpiry(sharedClock, database, getStoreTime);
+  return { ...store, run: (...runArgs) => store.run(...runArgs).finally(scheduleLeaseTimer), sharedClock };
 }
 
-/** `now` returns integer milliseconds since the epoch. */
-export function createStoreFromDatabase(database: MemoryDatabase, now: () => number): Store {
+/** `getStoreTime` returns integer milliseconds since the epoch. */
+export function createStoreFromDatabase(database: MemoryDatabase, getStoreTime: () => number): Store {
   return {
-    ...createCommandStore("memoryStore()", async (call, { signal, onSend }) => {
+    ...createCommandStore("memoryStore()", async (commandCall, { signal, onSend }) => {
       if (signal?.aborted) throw signal.reason;
       onSend?.();
-      const reply = await executeCommand(database, now(), call);
+      const reply = await executeCommand(database, getStoreTime(), commandCall);
       // As on a real network, a call aborted before its response arrives may still have executed.
       if (signal?.aborted) throw signal.reason;
       return reply;

@@ -46,35 +46,35 @@ const RECEIPT_RETENTION_MS = 60_000;
 export function writeAndRelease(
   context: CommandContext,
   key: string,
-  write: ValueWrite,
+  valueWrite: ValueWrite,
   lease: WriterLease,
 ): PiggybackReleaseReply<WriteStatus> {
-  const receipts: Table<WriteReceipt> = openTable(context, "receipts");
+  const writeReceipts: Table<WriteReceipt> = openTable(context, "receipts");
   const receiptKey = JSON.stringify([lease.name, lease.attempt]);
   const lock = findLock(context, lease.name);
   const holder = lock && findOwnLease(lock, lease);
-  if (!receipts.get(receiptKey) && holder?.fence === lease.fence && holder.expiresAt > context.now) {
-    const isValueUnchanged = (valuesTable(context).get(key)?.text ?? null) === write.read.value;
-    if (isValueUnchanged) applyWrite(context, key, write);
-    receipts.set(receiptKey, {
+  if (!writeReceipts.get(receiptKey) && holder?.fence === lease.fence && holder.expiresAt > context.now) {
+    const isValueUnchanged = (valuesTable(context).get(key)?.text ?? null) === valueWrite.read.value;
+    if (isValueUnchanged) applyWrite(context, key, valueWrite);
+    writeReceipts.set(receiptKey, {
       status: isValueUnchanged ? "written" : "conflict",
       keptUntil: holder.expiresAt + RECEIPT_RETENTION_MS,
     });
   }
   release(context, lease.name, lease);
-  const status = receipts.get(receiptKey)?.status ?? "lost";
+  const status = writeReceipts.get(receiptKey)?.status ?? "lost";
   return { wasHeld: status !== "lost", work: status };
 }
 
-function applyWrite(context: CommandContext, key: string, write: ValueWrite): void {
+function applyWrite(context: CommandContext, key: string, valueWrite: ValueWrite): void {
   const table = valuesTable(context);
-  if (write.type === "delete") {
+  if (valueWrite.type === "delete") {
     table.delete(key);
     return;
   }
   const previousExpiry = table.get(key)?.keptUntil ?? Number.POSITIVE_INFINITY;
   table.set(key, {
-    text: write.value,
-    keptUntil: write.ttlMs === undefined ? previousExpiry : context.now + write.ttlMs,
+    text: valueWrite.value,
+    keptUntil: valueWrite.ttlMs === undefined ? previousExpiry : context.now + valueWrite.ttlMs,
   });
 }

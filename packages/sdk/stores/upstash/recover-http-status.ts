@@ -1,12 +1,12 @@
 import { systemClock } from "../../core/clock.ts";
-import { fetchText, postRequest } from "../../core/store/http-request.ts";
+import { buildPostRequest, fetchText } from "../../core/store/http-request.ts";
 import { isProxyError } from "../../core/store/server-error.ts";
 
 /** A proxy may use one message for different statuses, so a status only applies while its message keeps coming. */
-const STATUS_CACHE_MS = 10_000;
+const STATUS_CACHE_TTL_MS = 10_000;
 
 /** A REST server that can be reached without the `@upstash/redis` client. */
-export interface Endpoint {
+export interface RestEndpoint {
   readonly fetch: typeof globalThis.fetch;
   readonly url: string;
   readonly token: string;
@@ -20,14 +20,17 @@ export type FindStatus = (errorMessage: string, signal: AbortSignal) => Promise<
  * only the status tells an outage from a permanent failure. A failure that isn't about the command affects a `PING` too,
  * so this sends one, and remembers the result for later attempts.
  */
-export function createStatusFinder({ fetch, url, token }: Endpoint): FindStatus {
+export function createStatusFinder({ fetch, url, token }: RestEndpoint): FindStatus {
   const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
   // Not a promise, because a Worker's requests can't await each other's I/O.
   let cachedStatus: { readonly line: string; readonly status: number; seenAt: number } | undefined;
   return async (errorMessage, signal) => {
-    if (cachedStatus && systemClock.now() - cachedStatus.seenAt > STATUS_CACHE_MS) cachedStatus = undefined;
+    if (cachedStatus && systemClock.now() - cachedStatus.seenAt > STATUS_CACHE_TTL_MS)
+      cachedStatus = undefined;
     if (errorMessage !== cachedStatus?.line && isProxyError(errorMessage)) {
-      const response = await fetchText(fetch, url, postRequest(headers, '["PING"]', signal)).catch(() => {});
+      const response = await fetchText(fetch, url, buildPostRequest(headers, '["PING"]', signal)).catch(
+        () => {},
+      );
       // The PING bypasses the client's middleware, so a different message may have a different cause.
       if (response && "status" in response && parseErrorMessage(response.text) === errorMessage)
         cachedStatus = { line: errorMessage, status: response.status, seenAt: 0 };

@@ -2,13 +2,13 @@
 // the token back sees data at least as recent as that response. The token from acquiring a lock therefore lets the
 // client read the previous holder's writes.
 
-export interface SyncingRequester {
+export interface SyncTokenRequester {
   readonly readYourWrites?: boolean;
   readonly upstashSyncToken?: string;
   readonly headers?: Record<string, string>;
 }
 
-export function sendsSyncToken({ readYourWrites }: SyncingRequester): boolean {
+export function sendsSyncToken({ readYourWrites }: SyncTokenRequester): boolean {
   return readYourWrites !== false;
 }
 
@@ -16,6 +16,6 @@ export function sendsSyncToken({ readYourWrites }: SyncingRequester): boolean {
  * Makes the client's next request send the latest sync token. Without this, some client versions send each token one
  * request late, because they copy their headers before adding the token.
  */
-export function applySyncToken({ readYourWrites, upstashSyncToken, headers }: SyncingRequester): void {
+export function applySyncToken({ readYourWrites, upstashSyncToken, headers }: SyncTokenRequester): void {
   if (readYourWrites && upstashSyncToken && headers) headers["upstash-sync-token"] = upstashSyncToken;
 }

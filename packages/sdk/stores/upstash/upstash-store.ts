@@ -18,8 +18,8 @@ import {
 } from "../../core/store/index.ts";
 import { notConfiguredError } from "../../core/store/missing-config-errors.ts";
 import { redactToken, withExplanation } from "../../core/store/redact-secrets.ts";
-import { createStatusFinder, type Endpoint, type FindStatus } from "./recover-http-status.ts";
-import { applySyncToken, type SyncingRequester, sendsSyncToken } from "./sync-token.ts";
+import { createStatusFinder, type FindStatus, type RestEndpoint } from "./recover-http-status.ts";
+import { applySyncToken, type SyncTokenRequester, sendsSyncToken } from "./sync-token.ts";
 
 /** Timeout, retry, and replica acknowledgment options. The client's own retries count toward the timeout. */
 export type UpstashStoreOptions = StoreTiming;
@@ -69,7 +69,7 @@ export function upstashStore(redis: UpstashRedis, options: UpstashStoreOptions =
 export type UpstashRedis = Pick<Redis, "eval" | "evalsha" | "pipeline">;
 
 /** Mirrors `Requester` in `@upstash/redis`. */
-interface Requester extends SyncingRequester {
+interface UpstashRequester extends SyncTokenRequester {
   request(request: { path?: string[]; body: readonly unknown[]; signal: AbortSignal }): Promise<unknown>;
 }
 
@@ -82,8 +82,8 @@ interface Requester extends SyncingRequester {
  *
  * @throws HoldfastError `invalid-argument` for an unsupported client.
  */
-function findRequester(redis: UpstashRedis): Requester {
-  const { client, subscribe } = (redis ?? {}) as { client?: Partial<Requester>; subscribe?: unknown };
+function findRequester(redis: UpstashRedis): UpstashRequester {
+  const { client, subscribe } = (redis ?? {}) as { client?: Partial<UpstashRequester>; subscribe?: unknown };
   // Pipelines and clients older than 1.34.5 also have a requester, so check for `subscribe` to rule them out. Those
   // older clients can't abort requests.
   if (typeof client?.request !== "function" || typeof subscribe !== "function")
@@ -94,40 +94,44 @@ function findRequester(redis: UpstashRedis): Requester {
     );
   const { baseUrl = "" } = client as HttpClient;
   checkEncrypted("upstashStore", baseUrl);
-  return client as Requester;
+  return client as UpstashRequester;
 }
 
 /**
  * Reports missing credentials when the store is used, not when it's created, because a build may create the client
  * without secrets.
  */
-function checkCredentials(requester: Requester): void {
+function checkCredentials(requester: UpstashRequester): void {
   if ((requester as HttpClient).hasCredentials === false)
     throw notConfiguredError(
       "upstashStore: the Redis client has no url or no token; check UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN.",
     );
 }
 
-function findToken(requester: Requester): string {
+function findToken(requester: UpstashRequester): string {
   const { headers } = requester as { headers?: Readonly<Record<string, string>> };
   return /^Bearer (.+)$/.exec(headers?.authorization ?? "")?.[1] ?? "";
 }
 
 /** `fetch` errors other than network failures are rethrown. */
-function createTransportSend(requester: Requester, findStatus: FindStatus | undefined): Transport["send"] {
-  return async (commands, signal) => {
+function createTransportSend(
+  requester: UpstashRequester,
+  findHttpStatus: FindStatus | undefined,
+): Transport["send"] {
+  return async (commands, getSignal) => {
     const [firstCommand = [], ...otherCommands] = commands;
     const request =
       otherCommands.length > 0 ? { path: ["pipeline"], body: commands } : { body: firstCommand };
     const token = findToken(requester);
     try {
-      const response = await requester.request({ ...request, signal: signal() });
+      const response = await requester.request({ ...request, signal: getSignal() });
       applySyncToken(requester);
       return redactToken(restReplies(response, commands.length) ?? [INVALID_RESPONSE], token);
     } catch (error) {
       const outcome = decodeError(error, { token, body: JSON.stringify(commands) });
-      const status = "error" in outcome && (await findStatus?.(outcome.error, signal()));
-      if (status) return [{ retry: "status", text: `HTTP ${status}`, isOutage: isOutageStatus(status) }];
+      const httpStatus = "error" in outcome && (await findHttpStatus?.(outcome.error, getSignal()));
+      if (httpStatus)
+        return [{ retry: "status", text: `HTTP ${httpStatus}`, isOutage: isOutageStatus(httpStatus) }];
       return redactToken([outcome], token);
     }
   };
@@ -143,7 +147,7 @@ const INVALID_RESPONSE = {
  * Decodes a client error, stripping secrets from its message. For a non-2xx status, the message is "<server's error>,
  * command was: <the whole command>". For a non-JSON response, it contains the body.
  */
-function decodeError(error: unknown, request: Sent): SendOutcome {
+function decodeError(error: unknown, sentRequest: Sent): SendOutcome {
   const { name = "", message = "" } = (error ?? {}) as Partial<Error>;
   if (name === "UpstashError") return { error: message.split(", command was: ", 1)[0] ?? "" };
   if (name === "UpstashJSONParseError" || name === "SyntaxError")
@@ -151,7 +155,7 @@ function decodeError(error: unknown, request: Sent): SendOutcome {
       ...INVALID_RESPONSE,
       text: withExplanation(INVALID_RESPONSE.text, describeCloudflareError(message)),
     };
-  return fetchFailure(error, request);
+  return fetchFailure(error, sentRequest);
 }
 
 interface HttpClient {
@@ -160,7 +164,7 @@ interface HttpClient {
   readonly options?: { readonly backend?: string };
 }
 
-function describeServer(requester: Requester): Pick<Transport, "host" | "traits"> {
+function describeServer(requester: UpstashRequester): Pick<Transport, "host" | "traits"> {
   const url = parseUrl((requester as HttpClient).baseUrl ?? "");
   return url ? { host: url.host, traits: traitsOf(url.origin + url.pathname) } : {};
 }
@@ -173,14 +177,15 @@ function describeServer(requester: Requester): Pick<Transport, "host" | "traits"
  * one. It also logs errors to the console. And it parses messages as JSON, which alters notifications or, in 1.34.5,
  * drops them.
  */
-function findEndpoint(requester: Requester): Endpoint | undefined {
-  const { baseUrl = "", options } = requester as Requester & HttpClient;
+function findEndpoint(requester: UpstashRequester): RestEndpoint | undefined {
+  const { baseUrl = "", options } = requester as UpstashRequester & HttpClient;
   const url = parseUrl(baseUrl);
   const token = findToken(requester);
   // A channel can't be appended to a URL with these parts.
   if (!url || !token || url.search || url.hash || url.username || url.password) return undefined;
   // On Fastly, `fetch` needs a back end. Other platforms ignore the option.
-  const backend = options?.backend && { backend: options.backend };
-  const fetch: typeof globalThis.fetch = (input, init) => globalThis.fetch(input, { ...init, ...backend });
+  const fastlyBackendOption = options?.backend && { backend: options.backend };
+  const fetch: typeof globalThis.fetch = (input, init) =>
+    globalThis.fetch(input, { ...init, ...fastlyBackendOption });
   return { fetch, url: baseUrl, token };
 }

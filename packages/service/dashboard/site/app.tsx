@@ -133,10 +133,10 @@ function OutageScreen({ error }: { error: ApiError }) {
   );
 }
 
-function MissingScopeNotice({ scope, what: action }: { scope: string; what: string }) {
+function MissingScopeNotice({ scope, what: deniedAction }: { scope: string; what: string }) {
   return (
     <div class="empty">
-      <h1 class="empty-title">Your key doesn't have permission to {action}.</h1>
+      <h1 class="empty-title">Your key doesn't have permission to {deniedAction}.</h1>
       <p class="muted">
         The key is missing the <code>{scope}</code> scope. Sign out and use a key with that scope, or contact
         the person who created your key.
@@ -149,7 +149,7 @@ function formatTitle(currentRoute: Route): string {
   return `${"name" in currentRoute ? escapeInvisible(currentRoute.name).slice(0, 80) : NAV_VIEWS[currentRoute.view][0]} · Holdfast`;
 }
 
-const LIVE_STATE_LABELS: Readonly<
+const STREAM_STATE_LABELS: Readonly<
   Record<EventStreamState, readonly [statusText: string, description: string, tone: Color]>
 > = {
   connecting: ["Connecting", "Connecting to the event stream.", "muted"],
@@ -200,7 +200,7 @@ function Header({ session, route }: { session: Session; route: Route }) {
 }
 
 function LiveIndicator({ state }: { state: EventStreamState }) {
-  const [statusText, description, tone] = LIVE_STATE_LABELS[state];
+  const [statusText, description, tone] = STREAM_STATE_LABELS[state];
   return (
     <span class="live" data-tone={tone} title={description}>
       <StatusIcon of={["circle", tone]} />

@@ -1,9 +1,9 @@
 import * as jobs from "../job-schemas.ts";
 import * as tasks from "../task-schemas.ts";
-import { jsonBody, jsonResponse, requiresScope, route } from "./route-builders.ts";
+import { defineRoute, jsonBody, jsonResponse, requiresScope } from "./route-builders.ts";
 
 export const jobRoutes = {
-  beginTask: route(
+  beginTask: defineRoute(
     "post",
     "/v1/tasks/begin",
     "beginTask",
@@ -15,18 +15,26 @@ export const jobRoutes = {
       responses: { 200: jsonResponse(tasks.beginResponse, "The outcome.") },
     },
   ),
-  finishTask: route("post", "/v1/tasks/finish", "finishTask", "Report how an attempt ended", {
+  finishTask: defineRoute("post", "/v1/tasks/finish", "finishTask", "Report how an attempt ended", {
     ...requiresScope("locks:acquire", "Jobs"),
     request: { body: jsonBody(tasks.finishBody) },
     responses: { 200: jsonResponse(tasks.finishResponse, "Whether the outcome was recorded.") },
   }),
-  forgetTask: route("post", "/v1/tasks/forget", "forgetTask", "Clear the stored result for a once() key", {
-    description: "For applications. Equivalent to `once.forget`, and not recorded in the audit log.",
-    ...requiresScope("locks:acquire", "Jobs"),
-    request: { body: jsonBody(tasks.forgetBody) },
-    responses: { 200: jsonResponse(tasks.forgetResponse, "Whether the next call with this key runs again.") },
-  }),
-  forgetKey: route("post", "/v1/once/forget", "forgetOnceKey", "Let a once() key run again", {
+  forgetTask: defineRoute(
+    "post",
+    "/v1/tasks/forget",
+    "forgetTask",
+    "Clear the stored result for a once() key",
+    {
+      description: "For applications. Equivalent to `once.forget`, and not recorded in the audit log.",
+      ...requiresScope("locks:acquire", "Jobs"),
+      request: { body: jsonBody(tasks.forgetBody) },
+      responses: {
+        200: jsonResponse(tasks.forgetResponse, "Whether the next call with this key runs again."),
+      },
+    },
+  ),
+  forgetKey: defineRoute("post", "/v1/once/forget", "forgetOnceKey", "Let a once() key run again", {
     description:
       "For operators. The audit log records the call and its reason. A key isn't cleared while its call is running.",
     ...requiresScope("locks:admin", "Jobs"),
@@ -35,7 +43,7 @@ export const jobRoutes = {
       200: jsonResponse(tasks.forgetKeyResponse, "Whether the key was cleared, and if not, why."),
     },
   }),
-  lookAtTasks: route("post", "/v1/tasks/look", "lookAtTasks", "Get occurrence records", {
+  lookAtTasks: defineRoute("post", "/v1/tasks/look", "lookAtTasks", "Get occurrence records", {
     description:
       "Reading the body and headers of a response stored by `idempotent` also requires `locks:acquire` or `locks:admin`. If you have neither scope, or request only `details`, `result` contains `redacted: true` instead of the body and headers.",
     ...requiresScope("locks:read", "Jobs"),
@@ -44,39 +52,45 @@ export const jobRoutes = {
       200: jsonResponse(tasks.readTasksResponse, "Each task's record, or null for an unknown task."),
     },
   }),
-  jobs: route("get", "/v1/jobs", "listJobs", "List the known jobs", {
+  jobs: defineRoute("get", "/v1/jobs", "listJobs", "List the known jobs", {
     ...requiresScope("locks:read", "Jobs"),
     request: { query: jobs.jobsQuery },
     responses: {
       200: jsonResponse(
-        jobs.jobPage,
+        jobs.jobPageResponse,
         "An unsorted page of jobs. An empty page isn't necessarily the last one.",
       ),
     },
   }),
-  job: route("get", "/v1/jobs/{job}", "getJob", "List a job's latest runs", {
+  job: defineRoute("get", "/v1/jobs/{job}", "getJob", "List a job's latest runs", {
     ...requiresScope("locks:read", "Jobs"),
-    request: { params: jobs.jobPath, query: jobs.jobQuery },
-    responses: { 200: jsonResponse(jobs.jobHistory, "The latest runs. Empty for an unknown job.") },
+    request: { params: jobs.jobPathParams, query: jobs.jobQuery },
+    responses: { 200: jsonResponse(jobs.jobHistoryResponse, "The latest runs. Empty for an unknown job.") },
   }),
-  removeJob: route("delete", "/v1/jobs/{job}", "removeJob", "Remove a job that is no longer scheduled", {
-    description:
-      "Deletes the job's schedule and history, but keeps its occurrence records. The job reappears if it runs again.",
-    ...requiresScope("locks:admin", "Jobs"),
-    request: { params: jobs.jobPath },
-    responses: { 200: jsonResponse(jobs.removeJobResponse, "The job is no longer listed.") },
-  }),
-  runAgain: route("post", "/v1/jobs/{job}/again", "runJobAgain", "Run an occurrence again", {
+  removeJob: defineRoute(
+    "delete",
+    "/v1/jobs/{job}",
+    "removeJob",
+    "Remove a job that is no longer scheduled",
+    {
+      description:
+        "Deletes the job's schedule and history, but keeps its occurrence records. The job reappears if it runs again.",
+      ...requiresScope("locks:admin", "Jobs"),
+      request: { params: jobs.jobPathParams },
+      responses: { 200: jsonResponse(jobs.removeJobResponse, "The job is no longer listed.") },
+    },
+  ),
+  runAgain: defineRoute("post", "/v1/jobs/{job}/again", "runJobAgain", "Run an occurrence again", {
     description:
       "Resets the occurrence's attempts so that it runs the next time it's triggered. This service doesn't start the run. To start it, use your scheduler or `holdfast run --occurrence`.",
     ...requiresScope("locks:admin", "Jobs"),
-    request: { params: jobs.jobPath, body: jsonBody(jobs.runAgainBody) },
+    request: { params: jobs.jobPathParams, body: jsonBody(jobs.runAgainBody) },
     responses: { 200: jsonResponse(jobs.runAgainResponse, "The occurrence's state.") },
   }),
-  runManyAgain: route("post", "/v1/tasks/again", "runJobsAgain", "Run multiple occurrences again", {
+  runManyAgain: defineRoute("post", "/v1/tasks/again", "runJobsAgain", "Run multiple occurrences again", {
     description: "Like POST /v1/jobs/{job}/again, but for up to 100 occurrences across any jobs.",
     ...requiresScope("locks:admin", "Jobs"),
-    request: { body: jsonBody(jobs.runManyAgainBody) },
-    responses: { 200: jsonResponse(jobs.runManyAgainResponse, "The state of each occurrence.") },
+    request: { body: jsonBody(jobs.bulkRerunBody) },
+    responses: { 200: jsonResponse(jobs.bulkRerunResponse, "The state of each occurrence.") },
   }),
 } as const;

@@ -1,27 +1,34 @@
 import * as acquireSchemas from "../acquire-schemas.ts";
 import * as inspectSchemas from "../inspect-schemas.ts";
 import * as leaseSchemas from "../lease-schemas.ts";
-import { idempotent, jsonBody, jsonResponse, nameParams, requiresScope, route } from "./route-builders.ts";
+import {
+  defineRoute,
+  idempotent,
+  jsonBody,
+  jsonResponse,
+  lockNamePathParams,
+  requiresScope,
+} from "./route-builders.ts";
 
 export const lockRoutes = {
-  acquire: route("post", "/v1/locks/{name}/acquire", "acquireLock", "Acquire a lock", {
+  acquire: defineRoute("post", "/v1/locks/{name}/acquire", "acquireLock", "Acquire a lock", {
     ...requiresScope("locks:acquire", "Locks"),
-    request: { params: nameParams, headers: idempotent, body: jsonBody(acquireSchemas.acquireBody) },
+    request: { params: lockNamePathParams, headers: idempotent, body: jsonBody(acquireSchemas.acquireBody) },
     responses: {
       200: jsonResponse(acquireSchemas.leaseResponse, "The lease."),
       202: jsonResponse(acquireSchemas.queuedResponse, "The request was queued (see `inQueue`)."),
     },
     problems: ["held", "queue-full", "attempt-ended"],
   }),
-  extend: route("post", "/v1/locks/{name}/extend", "extendLock", "Extend a lock", {
+  extend: defineRoute("post", "/v1/locks/{name}/extend", "extendLock", "Extend a lock", {
     ...requiresScope("locks:acquire", "Locks"),
-    request: { params: nameParams, body: jsonBody(leaseSchemas.extendBody) },
+    request: { params: lockNamePathParams, body: jsonBody(leaseSchemas.extendBody) },
     responses: { 200: jsonResponse(acquireSchemas.leaseResponse, "The extended lease.") },
     problems: ["lost"],
   }),
-  release: route("post", "/v1/locks/{name}/release", "releaseLock", "Release a lock", {
+  release: defineRoute("post", "/v1/locks/{name}/release", "releaseLock", "Release a lock", {
     ...requiresScope("locks:acquire", "Locks"),
-    request: { params: nameParams, body: jsonBody(leaseSchemas.releaseBody) },
+    request: { params: lockNamePathParams, body: jsonBody(leaseSchemas.releaseBody) },
     responses: {
       200: jsonResponse(
         leaseSchemas.releaseResponse,
@@ -29,82 +36,97 @@ export const lockRoutes = {
       ),
     },
   }),
-  withdraw: route("post", "/v1/locks/{name}/withdraw", "withdrawAcquire", "Cancel an acquire request", {
+  withdraw: defineRoute("post", "/v1/locks/{name}/withdraw", "withdrawAcquire", "Cancel an acquire request", {
     description:
       "Releases the attempt's lease, removes the attempt from the queue, and blocks its late-arriving requests. " +
       "Send the same body as the acquire request, including `attemptId` and `owner`.",
     ...requiresScope("locks:acquire", "Locks"),
-    request: { params: nameParams, headers: idempotent, body: jsonBody(acquireSchemas.acquireBody) },
+    request: { params: lockNamePathParams, headers: idempotent, body: jsonBody(acquireSchemas.acquireBody) },
     responses: {
       204: { description: "The attempt was canceled." },
     },
   }),
-  convert: route(
+  convert: defineRoute(
     "post",
     "/v1/locks/{name}/convert",
     "convertLock",
     "Convert a read lease to a write lease, or vice versa",
     {
       ...requiresScope("locks:acquire", "Locks"),
-      request: { params: nameParams, body: jsonBody(leaseSchemas.convertBody) },
-      responses: { 200: jsonResponse(leaseSchemas.convertResponse, "The lease has the new mode.") },
+      request: { params: lockNamePathParams, body: jsonBody(leaseSchemas.convertModeBody) },
+      responses: { 200: jsonResponse(leaseSchemas.convertModeResponse, "The lease has the new mode.") },
       problems: ["lost", "other-readers", "kind-mismatch"],
     },
   ),
-  resize: route("post", "/v1/locks/{name}/resize", "resizeSemaphore", "Change a semaphore's permits", {
+  resize: defineRoute("post", "/v1/locks/{name}/resize", "resizeSemaphore", "Change a semaphore's permits", {
     ...requiresScope("locks:admin", "Locks"),
-    request: { params: nameParams, body: jsonBody(leaseSchemas.resizeBody) },
+    request: { params: lockNamePathParams, body: jsonBody(leaseSchemas.resizeBody) },
     responses: {
       204: { description: "The semaphore has the new number of permits." },
     },
   }),
-  inspect: route("get", "/v1/locks/{name}", "inspectLock", "Inspect a lock", {
+  inspect: defineRoute("get", "/v1/locks/{name}", "inspectLock", "Inspect a lock", {
     ...requiresScope("locks:read", "Locks"),
-    request: { params: nameParams },
+    request: { params: lockNamePathParams },
     responses: {
-      200: jsonResponse(inspectSchemas.inspection, "The lock's state. Attempt IDs are shown as hashes."),
+      200: jsonResponse(
+        inspectSchemas.lockInspectionSchema,
+        "The lock's state. Attempt IDs are shown as hashes.",
+      ),
     },
   }),
-  break: route("delete", "/v1/locks/{name}", "breakLock", "Force-release a lock", {
+  break: defineRoute("delete", "/v1/locks/{name}", "breakLock", "Force-release a lock", {
     description:
       "Ends all of the lock's leases or, if you send `fence`, only the lease with that fencing token. Holders find out on their next request. Until then, only fencing tokens can stop their writes.",
     ...requiresScope("locks:admin", "Locks"),
-    request: { params: nameParams, body: { ...jsonBody(inspectSchemas.breakBody), required: false } },
-    responses: {
-      200: jsonResponse(inspectSchemas.breakResponse, "The lock is free or was granted to the next waiter."),
+    request: {
+      params: lockNamePathParams,
+      body: { ...jsonBody(inspectSchemas.forceReleaseBody), required: false },
     },
-  }),
-  list: route("get", "/v1/locks", "listLocks", "List locks", {
-    ...requiresScope("locks:read", "Locks"),
-    request: { query: inspectSchemas.listQuery },
     responses: {
       200: jsonResponse(
-        inspectSchemas.lockPage,
+        inspectSchemas.forceReleaseResponse,
+        "The lock is free or was granted to the next waiter.",
+      ),
+    },
+  }),
+  list: defineRoute("get", "/v1/locks", "listLocks", "List locks", {
+    ...requiresScope("locks:read", "Locks"),
+    request: { query: inspectSchemas.listLocksQuery },
+    responses: {
+      200: jsonResponse(
+        inspectSchemas.lockPageResponse,
         "A page of locks. An empty page isn't necessarily the last one.",
       ),
     },
   }),
 
   // Multi-lock leases and latches.
-  acquireAll: route("post", "/v1/leases/acquire", "acquireLocks", "Acquire multiple locks (all or nothing)", {
-    ...requiresScope("locks:acquire", "Leases over several names"),
-    request: { headers: idempotent, body: jsonBody(acquireSchemas.acquireAllBody) },
-    responses: { 200: jsonResponse(acquireSchemas.leaseResponse, "The lease.") },
-    problems: ["held", "attempt-ended"],
-  }),
-  extendAll: route("post", "/v1/leases/extend", "extendLeases", "Extend multiple locks", {
+  acquireAll: defineRoute(
+    "post",
+    "/v1/leases/acquire",
+    "acquireLocks",
+    "Acquire multiple locks (all or nothing)",
+    {
+      ...requiresScope("locks:acquire", "Leases over several names"),
+      request: { headers: idempotent, body: jsonBody(acquireSchemas.acquireAllBody) },
+      responses: { 200: jsonResponse(acquireSchemas.leaseResponse, "The lease.") },
+      problems: ["held", "attempt-ended"],
+    },
+  ),
+  extendAll: defineRoute("post", "/v1/leases/extend", "extendLeases", "Extend multiple locks", {
     ...requiresScope("locks:acquire", "Leases over several names"),
     request: { body: jsonBody(leaseSchemas.extendAllBody) },
     responses: { 200: jsonResponse(leaseSchemas.extendAllResponse, "The time left on each lease.") },
   }),
-  releaseAll: route("post", "/v1/leases/release", "releaseLeases", "Release multiple locks", {
+  releaseAll: defineRoute("post", "/v1/leases/release", "releaseLeases", "Release multiple locks", {
     ...requiresScope("locks:acquire", "Leases over several names"),
     request: { body: jsonBody(leaseSchemas.releaseAllBody) },
     responses: {
       200: jsonResponse(leaseSchemas.releaseResponse, "`released` only if all locks were still held."),
     },
   }),
-  withdrawAll: route(
+  withdrawAll: defineRoute(
     "post",
     "/v1/leases/withdraw",
     "withdrawAcquireOfLocks",
@@ -117,14 +139,14 @@ export const lockRoutes = {
       },
     },
   ),
-  countDown: route(
+  countDown: defineRoute(
     "post",
     "/v1/latches/{name}/count-down",
     "countDownLatch",
     "Count down a latch, or read it",
     {
       ...requiresScope("locks:acquire", "Latches"),
-      request: { params: nameParams, body: jsonBody(leaseSchemas.countDownBody) },
+      request: { params: lockNamePathParams, body: jsonBody(leaseSchemas.countDownBody) },
       responses: { 200: jsonResponse(leaseSchemas.countDownResponse, "The remaining count.") },
     },
   ),

@@ -5,34 +5,34 @@ import * as inspectSchemas from "../inspect-schemas.ts";
 import * as leaseSchemas from "../lease-schemas.ts";
 import * as watchSchemas from "../watch-schemas.ts";
 import {
+  defineRoute,
   jsonBody,
   jsonResponse,
   requiresScope,
-  route,
-  SERVER_PROBLEMS,
+  SERVER_PROBLEM_CODES,
   streamResponse,
 } from "./route-builders.ts";
 
-export const operationRoutes = {
-  health: route("get", "/healthz", "getHealth", "Check whether the service can accept requests", {
+export const monitoringAndAccountRoutes = {
+  health: defineRoute("get", "/healthz", "getHealth", "Check whether the service can accept requests", {
     description:
       "For load balancers and monitors. Checks that the database is responding and the service isn't shutting down.",
     tags: ["Operations"],
     security: [],
     responses: { 200: jsonResponse(accounts.healthResponse, "The service and database are healthy.") },
-    problems: SERVER_PROBLEMS,
+    problems: SERVER_PROBLEM_CODES,
   }),
-  alive: route("get", "/livez", "getLiveness", "Check whether the service is running", {
+  alive: defineRoute("get", "/livez", "getLiveness", "Check whether the service is running", {
     description: "For liveness probes. It does not query the database.",
     tags: ["Operations"],
     security: [],
     responses: { 200: jsonResponse(accounts.livenessResponse, "The service is running.") },
   }),
-  nodes: route("get", "/v1/nodes", "listNodes", "Show the state of the quorum's nodes", {
+  nodes: defineRoute("get", "/v1/nodes", "listNodes", "Show the state of the quorum's nodes", {
     ...requiresScope("locks:read", "Operations"),
     responses: { 200: jsonResponse(inspectSchemas.nodesResponse, "The current state of each node.") },
   }),
-  metrics: route("get", "/metrics", "getMetrics", "Read metrics for Prometheus", {
+  metrics: defineRoute("get", "/metrics", "getMetrics", "Read metrics for Prometheus", {
     ...requiresScope("locks:admin", "Operations"),
     responses: {
       200: {
@@ -41,7 +41,7 @@ export const operationRoutes = {
       },
     },
   }),
-  stuck: route(
+  stuck: defineRoute(
     "get",
     "/v1/stuck",
     "listStuck",
@@ -53,16 +53,16 @@ export const operationRoutes = {
   ),
 
   // Event streams and history.
-  wakeUps: route("post", "/v1/wake-ups", "streamWakeUps", "Subscribe to wake-ups", {
+  wakeUps: defineRoute("post", "/v1/wake-ups", "streamWakeUps", "Subscribe to wake-ups", {
     description:
       "Notifies clients waiting in a queue (see `inQueue`). No messages are missed after the `open` event. Each " +
       "`wake-up` event carries one message: `granted <nonce> <fence> <store time> <claim window>`, `first <nonce> <ms until the current lease ends>` or `ask`. " +
       "Returns 422 on a quorum or if the database doesn't offer subscriptions. In that case, poll by resending the acquire request.",
     ...requiresScope("locks:acquire", "Streams"),
-    request: { body: jsonBody(leaseSchemas.wakeUpsBody) },
+    request: { body: jsonBody(leaseSchemas.subscribeWakeUpsBody) },
     responses: { 200: streamResponse("Server-sent events.") },
   }),
-  watch: route("post", "/v1/watch", "watchLocks", "Stream the holders and waiters of specific locks", {
+  watch: defineRoute("post", "/v1/watch", "watchLocks", "Stream the holders and waiters of specific locks", {
     description:
       "Sends a `state` event containing a LockState for each lock, then an `open` event, then a `state` event for each change. " +
       "If you pass `channel`, check the `open` event's data. If it's the channel name, the stream also carries that channel's wake-ups, as in POST /v1/wake-ups. The stream closes within ten minutes.",
@@ -70,7 +70,7 @@ export const operationRoutes = {
     request: { body: jsonBody(watchSchemas.watchBody) },
     responses: { 200: streamResponse("Server-sent events.") },
   }),
-  watchOnce: route(
+  watchOnce: defineRoute(
     "post",
     "/v1/watch/once",
     "readLockStates",
@@ -83,7 +83,7 @@ export const operationRoutes = {
       responses: { 200: jsonResponse(watchSchemas.lockStates, "The state of each lock.") },
     },
   ),
-  events: route("get", "/v1/events", "streamEvents", "Stream lock events", {
+  events: defineRoute("get", "/v1/events", "streamEvents", "Stream lock events", {
     description:
       "Each `lock` event contains a LockEvent. When you reconnect, send the last event's ID as Last-Event-ID to receive missed events first. " +
       "A `gap` event means the history doesn't go back that far. The stream closes within ten minutes.",
@@ -94,12 +94,12 @@ export const operationRoutes = {
     },
     responses: { 200: streamResponse("Server-sent events.") },
   }),
-  history: route("get", "/v1/history", "getHistory", "Read the lock history", {
+  history: defineRoute("get", "/v1/history", "getHistory", "Read the lock history", {
     ...requiresScope("locks:read", "Locks"),
     request: { query: history.historyQuery },
     responses: { 200: jsonResponse(history.history, "The latest events, oldest first.") },
   }),
-  overview: route(
+  overview: defineRoute(
     "get",
     "/v1/overview",
     "getOverview",
@@ -112,27 +112,29 @@ export const operationRoutes = {
   ),
 
   // API keys, permissions, and the audit log.
-  me: route("get", "/v1/me", "getMe", "Show the caller's permissions", {
+  me: defineRoute("get", "/v1/me", "getMe", "Show the caller's permissions", {
     tags: ["Accounts"],
     security: [{ key: [] }, { jwt: [] }],
     responses: { 200: jsonResponse(accounts.me, "The caller's permissions.") },
   }),
-  createKey: route("post", "/v1/keys", "createKey", "Create an API key", {
+  createKey: defineRoute("post", "/v1/keys", "createKey", "Create an API key", {
     description: "The new key can't have permissions that its creator lacks.",
     ...requiresScope("locks:admin", "Accounts"),
     request: { body: jsonBody(accounts.createKeyBody) },
     responses: {
-      201: jsonResponse(accounts.createdKey, "The key. It is shown only once."),
+      201: jsonResponse(accounts.createdKeyResponse, "The key. It is shown only once."),
     },
   }),
-  keys: route("get", "/v1/keys", "listKeys", "List the tenant's API keys", {
+  keys: defineRoute("get", "/v1/keys", "listKeys", "List the tenant's API keys", {
     ...requiresScope("locks:admin", "Accounts"),
     request: { query: accounts.keysQuery },
-    responses: { 200: jsonResponse(accounts.keyList, "A page of keys, without their secrets.") },
+    responses: { 200: jsonResponse(accounts.keyListResponse, "A page of keys, without their secrets.") },
   }),
-  revokeKey: route("delete", "/v1/keys/{id}", "revokeKey", "Revoke an API key", {
+  revokeKey: defineRoute("delete", "/v1/keys/{id}", "revokeKey", "Revoke an API key", {
     ...requiresScope("locks:admin", "Accounts"),
-    request: { params: z.object({ id: accounts.keyId.openapi({ param: { name: "id", in: "path" } }) }) },
+    request: {
+      params: z.object({ id: accounts.keyIdSchema.openapi({ param: { name: "id", in: "path" } }) }),
+    },
     responses: {
       204: {
         description: "The key was revoked. Service instances may accept it until their key cache expires.",
@@ -140,7 +142,7 @@ export const operationRoutes = {
     },
     problems: ["not-found"],
   }),
-  audit: route("get", "/v1/audit", "listAudit", "Read the audit log", {
+  audit: defineRoute("get", "/v1/audit", "listAudit", "Read the audit log", {
     ...requiresScope("locks:admin", "Accounts"),
     request: { query: accounts.auditQuery },
     responses: { 200: jsonResponse(accounts.auditResponse, "The latest entries, oldest first.") },

@@ -1,6 +1,6 @@
 import { REFUSAL_REASONS } from "@holdfast/sdk/internal";
 import { createRoute, type RouteConfig, z } from "@hono/zod-openapi";
-import { duration, lockName, token } from "../common-schemas.ts";
+import { durationMsSchema, lockName, token } from "../common-schemas.ts";
 import { PROBLEMS, type ProblemBody, type ProblemCode, type Scope, WAIT_FIELDS } from "../shared-types.ts";
 
 /**
@@ -8,7 +8,7 @@ import { PROBLEMS, type ProblemBody, type ProblemCode, type Scope, WAIT_FIELDS }
  *
  * @param config - `problems` lists any additional error codes.
  */
-export function route<
+export function defineRoute<
   const Method extends RouteConfig["method"],
   const Path extends string,
   Config extends Partial<RouteConfig> &
@@ -17,8 +17,8 @@ export function route<
   const { problems = [], ...routeFields } = config;
   const { body, params, query } = config.request ?? {};
   const problemCodes: ProblemCode[] = [
-    ...(config.security?.length ? [...AUTH_PROBLEMS, ...SERVER_PROBLEMS] : []),
-    ...(body ? BODY_PROBLEMS : params || query ? (["invalid-argument"] as const) : []),
+    ...(config.security?.length ? [...AUTH_PROBLEM_CODES, ...SERVER_PROBLEM_CODES] : []),
+    ...(body ? BODY_PROBLEM_CODES : params || query ? (["invalid-argument"] as const) : []),
     ...problems,
     ...(LOCK_PATH_PATTERN.test(path) ? (["kind-mismatch"] as const) : []),
   ];
@@ -33,7 +33,9 @@ export function route<
   });
 }
 
-export const nameParams = z.object({ name: lockName.openapi({ param: { name: "name", in: "path" } }) });
+export const lockNamePathParams = z.object({
+  name: lockName.openapi({ param: { name: "name", in: "path" } }),
+});
 export const jsonResponse = <T extends z.ZodType>(schema: T, description: string) => ({
   description,
   content: { "application/json": { schema } },
@@ -50,15 +52,15 @@ export const streamResponse = (description: string) => ({
 /** Routes that can return `kind-mismatch`. */
 const LOCK_PATH_PATTERN = /^\/v1\/(locks\/|leases|latches)/;
 
-export const SERVER_PROBLEMS = [
+export const SERVER_PROBLEM_CODES = [
   "internal",
   "misconfigured",
   "unavailable",
   "under-replicated",
   "refused",
 ] as const;
-const AUTH_PROBLEMS = ["unauthorized", "forbidden", "rate-limited", "malformed-path"] as const;
-const BODY_PROBLEMS = [
+const AUTH_PROBLEM_CODES = ["unauthorized", "forbidden", "rate-limited", "malformed-path"] as const;
+const BODY_PROBLEM_CODES = [
   "malformed-json",
   "body-too-large",
   "unsupported-media-type",
@@ -121,9 +123,9 @@ const fieldError = z.object({
 const waitFields = Object.fromEntries(
   Object.entries(WAIT_FIELDS).map(([name, description]) => [
     name,
-    duration.optional().openapi({ description }),
+    durationMsSchema.optional().openapi({ description }),
   ]),
-) as Record<keyof typeof WAIT_FIELDS, z.ZodOptional<typeof duration>>;
+) as Record<keyof typeof WAIT_FIELDS, z.ZodOptional<typeof durationMsSchema>>;
 
 /** Schema for an error response (RFC 9457). */
 export const problem = z
@@ -140,7 +142,7 @@ export const problem = z
       .min(0)
       .optional()
       .describe("The zero-based index of the busy lock. Only set for `held`."),
-    retryInMs: duration
+    retryInMs: durationMsSchema
       .optional()
       .describe(
         "How long to wait before retrying. Only set for `held`, when a request uses `inQueue` with quorum (multi-node) locks, which have no queue.",

@@ -1,21 +1,21 @@
 import { BoundedMap } from "../instance/bounded-map.ts";
 import type { Service } from "../instance/service-state.ts";
-import { perService } from "../instance/service-state.ts";
+import { memoizePerService } from "../instance/service-state.ts";
 import { Problem } from "../problem-response.ts";
 import { findKey, type KeyRecord } from "./api-key-records.ts";
 
 /** Caches API keys so most requests skip the lookup. Requests share cached data, but never an in-flight read. */
 
-const MAX_ENTRIES = 1000;
+const MAX_CACHED_KEYS = 1000;
 /** Unknown IDs are only cached briefly, because the key may have just been created. */
 const MAX_MISS_TTL_MS = 5000;
 /** Each isolate allows `MAX_LOOKUP_BURST` unknown-ID lookups, then one more every `LOOKUP_REFILL_MS`. */
 const MAX_LOOKUP_BURST = 50;
 const LOOKUP_REFILL_MS = 100;
 
-const getCache = /* @__PURE__ */ perService(() => ({
-  known: new BoundedMap<string, { readonly record: KeyRecord; readonly until: number }>(MAX_ENTRIES),
-  missing: new BoundedMap<string, number>(MAX_ENTRIES),
+const getKeyCache = /* @__PURE__ */ memoizePerService(() => ({
+  known: new BoundedMap<string, { readonly record: KeyRecord; readonly until: number }>(MAX_CACHED_KEYS),
+  missing: new BoundedMap<string, number>(MAX_CACHED_KEYS),
   /** When the leaky bucket will be empty. See `chargeLookup`. */
   bucketEmptyAt: 0,
   /** Counts revocations in this isolate. If it changes during a lookup, the result may be stale and isn't cached. */
@@ -29,7 +29,7 @@ const getCache = /* @__PURE__ */ perService(() => ({
  */
 export async function lookUpKey(service: Service, id: string): Promise<KeyRecord | undefined> {
   const { keyCacheMs } = service.options;
-  const cache = getCache(service);
+  const cache = getKeyCache(service);
   const now = Date.now();
   const cacheEntry = cache.known.get(id);
   if (cacheEntry && now < cacheEntry.until) return cacheEntry.record;
@@ -55,7 +55,7 @@ export async function lookUpKey(service: Service, id: string): Promise<KeyRecord
 
 /** Evicts a key from this isolate immediately. Other isolates accept it until their caches expire. */
 export function evictKey(service: Service, id: string): void {
-  const cache = getCache(service);
+  const cache = getKeyCache(service);
   cache.revocationCount++;
   cache.known.delete(id);
   cache.missing.set(id, Date.now() + Math.min(service.options.keyCacheMs, MAX_MISS_TTL_MS));

@@ -13,7 +13,7 @@ import { randomToken } from "../tokens-and-hashes.ts";
 
 export type KeyRecord = Omit<KeyInfo, "shown"> & { readonly sha256: string };
 /** Stored values aren't validated against limits, which may differ between versions. */
-const keyRecord = keyInfo.omit({ shown: true }).extend({
+const keyRecordSchema = keyInfo.omit({ shown: true }).extend({
   // Keep scopes that only a newer version knows. They grant nothing here, but a caller who lacks them must not be able
   // to manage this key.
   scopes: z.array(z.custom<Scope>((scope) => typeof scope === "string")),
@@ -25,7 +25,7 @@ const keyRecord = keyInfo.omit({ shown: true }).extend({
 
 /** @throws Problem `newer-format` if only a newer version can check the key. */
 export async function findKey(service: Service, id: string): Promise<KeyRecord | undefined> {
-  const record = parseRecord(await awaitReply(service.redis.hget<string>(recordsKey(service), id)));
+  const record = parseKeyRecord(await awaitReply(service.redis.hget<string>(recordsHashKey(service), id)));
   if (record === "newer") throw newerFormatProblem("this API key");
   // The service stores each record under its own ID, so treat a record with a different ID as missing.
   return record?.id === id ? record : undefined;
@@ -33,14 +33,14 @@ export async function findKey(service: Service, id: string): Promise<KeyRecord |
 
 /** Uses a per-tenant index so the cost doesn't depend on other tenants. Omits keys in a newer format. */
 export async function listTenantKeys(service: Service, tenant: string | undefined): Promise<KeyRecord[]> {
-  const ids = (await awaitReply(service.redis.smembers(indexKey(service, tenant)))) as string[];
+  const ids = (await awaitReply(service.redis.smembers(tenantIndexKey(service, tenant)))) as string[];
   if (ids.length === 0) return [];
-  const recordTexts: unknown = await awaitReply(service.redis.hmget(recordsKey(service), ...ids));
-  return parseRecords(recordTexts).filter((record) => record.tenant === tenant);
+  const recordTexts: unknown = await awaitReply(service.redis.hmget(recordsHashKey(service), ...ids));
+  return parseKeyRecords(recordTexts).filter((record) => record.tenant === tenant);
 }
 
 export async function listAllKeys(service: Service): Promise<KeyRecord[]> {
-  return parseRecords(await awaitReply(service.redis.hvals(recordsKey(service))));
+  return parseKeyRecords(await awaitReply(service.redis.hvals(recordsHashKey(service))));
 }
 
 /**
@@ -59,8 +59,10 @@ redis.call('SADD', KEYS[2], ARGV[1])
 return 1`;
 
 export async function putKey(service: Service, record: KeyRecord): Promise<void> {
-  const keys = [recordsKey(service), indexKey(service, record.tenant)];
-  await writeWithRetry(() => service.redis.eval(PUT_KEY_SCRIPT, keys, [record.id, JSON.stringify(record)]));
+  const scriptKeys = [recordsHashKey(service), tenantIndexKey(service, record.tenant)];
+  await writeWithRetry(() =>
+    service.redis.eval(PUT_KEY_SCRIPT, scriptKeys, [record.id, JSON.stringify(record)]),
+  );
 }
 
 export async function removeKeys(
@@ -73,9 +75,9 @@ export async function removeKeys(
   await writeWithRetry(() =>
     service.redis
       .pipeline()
-      .hdel(recordsKey(service), ...ids)
-      .srem(indexKey(service, tenant), ...ids)
-      .hdel(lastUsedKey(service), ...ids)
+      .hdel(recordsHashKey(service), ...ids)
+      .srem(tenantIndexKey(service, tenant), ...ids)
+      .hdel(lastUsedHashKey(service), ...ids)
       .exec(),
   );
 }
@@ -86,23 +88,23 @@ async function writeWithRetry(send: () => Promise<unknown>): Promise<void> {
 }
 
 /** All tenants share one hash, because API key requests don't specify a tenant. */
-function recordsKey({ options }: Service): string {
+function recordsHashKey({ options }: Service): string {
   return `${options.namespace}:svc:keys`;
 }
 
-function indexKey(service: Service, tenant: string | undefined): string {
+function tenantIndexKey(service: Service, tenant: string | undefined): string {
   return `${service.namespaceOf({ tenant })}:svc:key-ids`;
 }
 
-function parseRecords(recordTexts: unknown): KeyRecord[] {
-  const records = Array.isArray(recordTexts) ? recordTexts.map(parseRecord) : [];
+function parseKeyRecords(recordTexts: unknown): KeyRecord[] {
+  const records = Array.isArray(recordTexts) ? recordTexts.map(parseKeyRecord) : [];
   return records.filter((record) => record !== undefined && record !== "newer");
 }
 
 /** Returns `undefined` for data that this service did not write. */
-function parseRecord(text: unknown): KeyRecord | "newer" | undefined {
+function parseKeyRecord(text: unknown): KeyRecord | "newer" | undefined {
   const storedRecord = parseStoredObject(text);
-  return storedRecord === "newer" ? storedRecord : keyRecord.safeParse(storedRecord).data;
+  return storedRecord === "newer" ? storedRecord : keyRecordSchema.safeParse(storedRecord).data;
 }
 
 /**
@@ -112,7 +114,7 @@ function parseRecord(text: unknown): KeyRecord | "newer" | undefined {
 const API_KEY_PATTERN = /^hf_([0-9A-Za-z]{12})_[\w-]{32}$/;
 
 /** The secret has 192 random bits. */
-export function newKey(): { readonly id: string; readonly key: string } {
+export function generateApiKey(): { readonly id: string; readonly key: string } {
   const randomText = () => randomToken() + randomToken();
   const id = randomText().replaceAll(/[_-]/g, "").slice(0, 12);
   return { id, key: `hf_${id}_${randomText().slice(0, 32)}` };
@@ -123,6 +125,6 @@ export function parseKeyId(text: string): string | undefined {
   return API_KEY_PATTERN.exec(text)?.[1];
 }
 
-export function lastUsedKey({ options }: Service): string {
+export function lastUsedHashKey({ options }: Service): string {
   return `${options.namespace}:svc:key-uses`;
 }

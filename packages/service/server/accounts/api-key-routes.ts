@@ -10,10 +10,10 @@ import { evictKey } from "./api-key-cache.ts";
 import { readLastUsedTimes } from "./api-key-last-used.ts";
 import {
   findKey,
+  generateApiKey,
   type KeyRecord,
   listAllKeys,
   listTenantKeys,
-  newKey,
   putKey,
   removeKeys,
 } from "./api-key-records.ts";
@@ -51,7 +51,7 @@ export const createKey: Handler<"createKey"> = async (c, { body }) => {
     throw validationProblem([{ field: "expiresAt", detail: "must be in the future." }]);
   await pruneAndCheckKeyLimit(c, tenant);
 
-  const { id, key } = newKey();
+  const { id, key } = generateApiKey();
   const record: KeyRecord = {
     id,
     label: body.label,
@@ -119,16 +119,18 @@ async function pruneAndCheckKeyLimit(
   { var: { service } }: ServiceContext,
   tenant: string | undefined,
 ): Promise<void> {
-  const records = await listTenantKeys(service, tenant);
+  const keyRecords = await listTenantKeys(service, tenant);
   const expiryCutoff = Date.now() - EXPIRED_KEY_RETENTION_MS;
-  const expiredKeys = records.filter(({ expiresAt }) => expiresAt !== undefined && expiresAt < expiryCutoff);
+  const expiredKeys = keyRecords.filter(
+    ({ expiresAt }) => expiresAt !== undefined && expiresAt < expiryCutoff,
+  );
   if (expiredKeys.length > 0)
     await removeKeys(
       service,
       tenant,
       expiredKeys.map(({ id }) => id),
     );
-  if (records.length - expiredKeys.length >= MAX_KEYS_PER_TENANT)
+  if (keyRecords.length - expiredKeys.length >= MAX_KEYS_PER_TENANT)
     throw new Problem(
       "forbidden",
       `The limit of ${MAX_KEYS_PER_TENANT} keys has been reached. Revoke unused keys.`,
@@ -139,14 +141,14 @@ function toKeyInfo({ sha256: _, ...record }: KeyRecord): KeyInfo {
   return { ...record, shown: `hf_${record.id}_…` };
 }
 
-const CACHE_MIN_KEYS = 1000;
+const MIN_KEYS_TO_CACHE = 1000;
 const CACHE_TTL_MS = 5000;
 
 const listKeysCached = /* @__PURE__ */ cachePerTenant(
   async ({ service, tenant }) => {
     return tenant === undefined ? listAllKeys(service) : listTenantKeys(service, tenant);
   },
-  (records) => (records.length > CACHE_MIN_KEYS ? CACHE_TTL_MS : 0),
+  (keyRecords) => (keyRecords.length > MIN_KEYS_TO_CACHE ? CACHE_TTL_MS : 0),
 );
 
 /** `GET /v1/keys`. The first page has the newest keys, but each page is sorted oldest first. */
@@ -160,10 +162,12 @@ export const listKeys: Handler<"keys"> = async (c, { query: { contains = "", cur
   // Without a tenant, `listKeysCached` returns every tenant's keys, which only the operator may see. Other callers
   // without a tenant only get the keys that have no tenant.
   const context = tenantContext(c);
-  const canUseAllKeys = principal.via === "operator" || principal.tenant !== undefined;
-  const records = canUseAllKeys ? await listKeysCached(context) : await listTenantKeys(service, undefined);
+  const canUseCachedList = principal.via === "operator" || principal.tenant !== undefined;
+  const keyRecords = canUseCachedList
+    ? await listKeysCached(context)
+    : await listTenantKeys(service, undefined);
   const searchText = contains.toLowerCase();
-  const matchingKeys = records.filter(
+  const matchingKeys = keyRecords.filter(
     (record) =>
       canManageKey(principal, record) &&
       (searchText === "" || record.label.toLowerCase().includes(searchText) || record.id.includes(contains)),

@@ -1,9 +1,9 @@
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import type { KeyInfo } from "../../protocol/index.ts";
 import {
+  createTestLockApp,
   expectProblem,
   INVALID_TOKEN_CHALLENGE,
-  lockApp,
   OPERATOR_KEY,
   type RecordingClient,
   recordingClient,
@@ -256,7 +256,7 @@ test("the audit log lists actions in order, filtered by the caller's tenant and 
 });
 
 test("GET /v1/keys returns the newest keys on the first page, and `contains` searches labels and IDs", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   type Page = { readonly keys: KeyInfo[]; readonly cursor?: string };
   // IDs never contain `!`.
   for (const label of ["one", "two", "three", "four", "Five!"]) {

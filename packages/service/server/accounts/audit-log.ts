@@ -51,7 +51,7 @@ export const listAudit: Handler<"audit"> = async (c, { query: { since = 0, limit
   const streamEntries: unknown = await awaitReply(
     service.redis.xrevrange(key, "+", String(since), MAX_ENTRIES / 10),
   );
-  const entries = Array.isArray(streamEntries) ? streamEntries.flatMap(toEntry) : [];
+  const entries = Array.isArray(streamEntries) ? streamEntries.flatMap(parseAuditEntry) : [];
   const visibleEntries = entries.filter((entry) => canReadEntry(principal, entry));
   return c.json({ entries: visibleEntries.slice(0, limit).reverse() });
 };
@@ -59,12 +59,12 @@ export const listAudit: Handler<"audit"> = async (c, { query: { since = 0, limit
 /** A prefix-restricted principal can only read its own entries and those about names it can access. */
 function canReadEntry(principal: Principal, { actor, action, target }: AuditEntry): boolean {
   if (actor === principal.id || principal.prefixes.includes("")) return true;
-  const targetsName = /^(lock|semaphore|job|once)-/.test(action);
-  return targetsName && target !== undefined && canAccessName(principal, target);
+  const isTargetLockName = /^(lock|semaphore|job|once)-/.test(action);
+  return isTargetLockName && target !== undefined && canAccessName(principal, target);
 }
 
 /** Skips entries that only a newer version can read. */
-function toEntry(streamEntry: unknown): AuditEntry[] {
+function parseAuditEntry(streamEntry: unknown): AuditEntry[] {
   const [id, fields] = streamEntry as [string, string[]];
   const entry = readStoredObject<AuditEntry>(findField(fields, ENTRY_FIELD));
   if (typeof entry?.actor !== "string" || typeof entry.action !== "string") return [];
@@ -96,11 +96,11 @@ export function auditRejection(c: ServiceContext): void {
   const keyId = parseKeyId(c.req.header("authorization")?.split(" ").at(-1) ?? "");
   const namespace = service.namespaceOf(principal ?? {});
   const throttles = getRejectionThrottles(service);
-  const key = `${error.status} ${namespace}`;
-  const { nextLogAt, omittedCount } = throttles.get(key) ?? { nextLogAt: 0, omittedCount: 0 };
+  const throttleKey = `${error.status} ${namespace}`;
+  const { nextLogAt, omittedCount } = throttles.get(throttleKey) ?? { nextLogAt: 0, omittedCount: 0 };
   const now = Date.now();
-  if (now < nextLogAt) return void throttles.set(key, { nextLogAt, omittedCount: omittedCount + 1 });
-  throttles.set(key, { nextLogAt: now + REJECTION_LOG_INTERVAL_MS, omittedCount: 0 });
+  if (now < nextLogAt) return void throttles.set(throttleKey, { nextLogAt, omittedCount: omittedCount + 1 });
+  throttles.set(throttleKey, { nextLogAt: now + REJECTION_LOG_INTERVAL_MS, omittedCount: 0 });
   const omittedText = omittedCount > 0 ? ` (${omittedCount} earlier refusals were not recorded)` : "";
   const actor = principal?.id ?? keyId ?? "unknown";
   writeAuditEntry(c, namespace, { action: "refused", actor, target, reason: error.message + omittedText });

@@ -8,7 +8,7 @@ import type { Principal } from "../options/options.ts";
 import { invalidToken, missingToken, Problem } from "../problem-response.ts";
 import { lookUpKey } from "./api-key-cache.ts";
 import { type KeyRecord, parseKeyId } from "./api-key-records.ts";
-import { TENANT_HEADER, withTenant } from "./permissions.ts";
+import { TENANT_HEADER, withRequestedTenant } from "./permissions.ts";
 import { looksLikeJwt, verifyJwt } from "./verify-jwt.ts";
 
 /** No API key is this long, and HTTP servers reject headers with longer tokens. */
@@ -59,7 +59,7 @@ export const requireAuth: MiddlewareHandler<ServiceEnv> = async (c, next) => {
   if (token === undefined) throw missingToken();
   const principal = await authenticate(service, token);
   c.set("principal", principal);
-  c.set("principal", withTenant(service, principal, c.req.header(TENANT_HEADER)));
+  c.set("principal", withRequestedTenant(service, principal, c.req.header(TENANT_HEADER)));
   const rateLimitHeaders = await enforceRateLimit(c);
   await next();
   for (const [name, value] of Object.entries(rateLimitHeaders)) c.res.headers.set(name, value);
@@ -133,9 +133,9 @@ async function checkRateLimit(
 /** The limiter's keys expire two windows and a second after the last request. */
 function limiterFor(service: Service, namespace: string, { requests, windowMs }: RateLimitConfig): Ratelimit {
   const limiterCache = getLimiterCache(service);
-  const key = `${namespace} ${requests} ${windowMs}`;
+  const limiterKey = `${namespace} ${requests} ${windowMs}`;
   const limiter =
-    limiterCache.get(key) ??
+    limiterCache.get(limiterKey) ??
     new Ratelimit({
       redis: service.redis,
       limiter: Ratelimit.slidingWindow(requests, `${windowMs} ms`),
@@ -145,6 +145,6 @@ function limiterFor(service: Service, namespace: string, { requests, windowMs }:
       analytics: false,
       enableTelemetry: false,
     });
-  limiterCache.set(key, limiter);
+  limiterCache.set(limiterKey, limiter);
   return limiter;
 }

@@ -1,6 +1,6 @@
 import type { JWTPayload } from "jose";
 import { lockName, prefix } from "../../protocol/index.ts";
-import type { CheckedIssuer } from "../options/jwt-issuers.ts";
+import type { ValidatedIssuer } from "../options/jwt-issuers.ts";
 import type { Principal } from "../options/options.ts";
 import { Problem } from "../problem-response.ts";
 import { canAccessPrefix, intersectPrefixes } from "./permissions.ts";
@@ -15,7 +15,7 @@ const MAX_NAMES = 100;
  * @throws Problem `forbidden` if a claim is malformed.
  */
 export function readAllowedNames(
-  issuer: CheckedIssuer,
+  issuer: ValidatedIssuer,
   { holdfast_prefixes: prefixes, holdfast_names: names }: JWTPayload,
   subject: string,
 ): Pick<Principal, "prefixes" | "names"> {

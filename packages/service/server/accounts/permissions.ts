@@ -26,10 +26,10 @@ export function canReadResponses(principal: Principal): boolean {
  * A stream can stay open at least this long, even if its token has expired and was accepted only because of the clock
  * skew tolerance.
  */
-const MIN_STREAM_MS = 1000;
+const MIN_STREAM_LIFETIME_MS = 1000;
 
 export function msUntilExpiry({ expiresAt = Number.POSITIVE_INFINITY }: Principal): number {
-  return Math.max(expiresAt - Date.now(), MIN_STREAM_MS);
+  return Math.max(expiresAt - Date.now(), MIN_STREAM_LIFETIME_MS);
 }
 
 export { canAccessName, canAccessPrefix };
@@ -129,7 +129,7 @@ export function resolveKeyPermissions(
 export const TENANT_HEADER = "Holdfast-Tenant";
 
 /** Only the operator can choose a tenant. Other callers get the same error whether or not the tenant exists. */
-export function withTenant(
+export function withRequestedTenant(
   service: Service,
   principal: Principal,
   requestedTenant: string | undefined,

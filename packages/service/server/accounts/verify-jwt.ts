@@ -13,14 +13,14 @@ import {
 } from "jose";
 import type { Scope } from "../../protocol/index.ts";
 import type { Service } from "../instance/service-state.ts";
-import { perService } from "../instance/service-state.ts";
-import type { CheckedIssuer } from "../options/jwt-issuers.ts";
+import { memoizePerService } from "../instance/service-state.ts";
+import type { ValidatedIssuer } from "../options/jwt-issuers.ts";
 import type { Principal } from "../options/options.ts";
 import { describeFetchError, describeResponse } from "../outbound-request-errors.ts";
 import { invalidToken, Problem } from "../problem-response.ts";
 import { readAllowedNames } from "./jwt-allowed-names.ts";
 
-const getVerifiers = /* @__PURE__ */ perService(
+const getVerifiers = /* @__PURE__ */ memoizePerService(
   ({ options }) =>
     new Map(options.jwt.map((issuer) => [issuer.issuer, { issuer, keys: createKeyLookup(issuer) }] as const)),
 );
@@ -44,7 +44,7 @@ export async function verifyJwt(service: Service, token: string): Promise<Princi
 /** Without a `kid`, multiple keys can match, such as during rotation. The token is valid if any of them verifies it. */
 async function verifyPayload(
   token: string,
-  issuer: CheckedIssuer,
+  issuer: ValidatedIssuer,
   keyLookup: JWTVerifyGetKey,
 ): Promise<JWTPayload> {
   const options: JWTVerifyOptions = {
@@ -103,7 +103,7 @@ const JWKS_TIMEOUT_MS = 3000;
 /** The issuer's keys couldn't be fetched, so the token may still be valid. The message gives the cause. */
 class KeysUnavailable extends Error {}
 
-function createKeyLookup({ secret, jwks, jwksUrl }: CheckedIssuer): JWTVerifyGetKey {
+function createKeyLookup({ secret, jwks, jwksUrl }: ValidatedIssuer): JWTVerifyGetKey {
   if (secret !== undefined) {
     const secretBytes = new TextEncoder().encode(secret);
     return async () => secretBytes;
@@ -166,7 +166,7 @@ function isTokenError(error: unknown): boolean {
 const MAX_SUBJECT_LENGTH = 255;
 
 /** @throws Problem `forbidden` if the token is valid but grants no permissions here. */
-function toPrincipal(issuer: CheckedIssuer, claims: JWTPayload): Principal {
+function toPrincipal(issuer: ValidatedIssuer, claims: JWTPayload): Principal {
   const subject = readSubject(claims);
   return {
     // Issuer names can't contain `|`, so user IDs never collide across issuers.
@@ -191,7 +191,7 @@ function readSubject({ sub }: JWTPayload): string {
   return sub;
 }
 
-function readTenant(issuer: CheckedIssuer, claims: JWTPayload): string | undefined {
+function readTenant(issuer: ValidatedIssuer, claims: JWTPayload): string | undefined {
   if (issuer.tenantClaim === undefined) return issuer.tenant;
   const claimedTenant = Object.hasOwn(claims, issuer.tenantClaim) ? claims[issuer.tenantClaim] : undefined;
   const tenant = issuer.tenants?.find((allowedTenant) => allowedTenant === claimedTenant);
@@ -201,7 +201,7 @@ function readTenant(issuer: CheckedIssuer, claims: JWTPayload): string | undefin
 }
 
 /** Reads the `scopes` array or space-separated `scope` string (RFC 8693 §4.2). Ignores other services' scopes. */
-function readScopes(issuer: CheckedIssuer, { scopes, scope }: JWTPayload): readonly Scope[] {
+function readScopes(issuer: ValidatedIssuer, { scopes, scope }: JWTPayload): readonly Scope[] {
   const claimedScopes = Array.isArray(scopes) ? scopes : typeof scope === "string" ? scope.split(" ") : [];
   const effectiveScopes = issuer.scopes.filter((allowedScope) => claimedScopes.includes(allowedScope));
   if (effectiveScopes.length === 0)

@@ -7,9 +7,9 @@ import type { LockSnapshot } from "../inventory/lock-snapshot.ts";
 import type { JobSnapshot } from "../inventory/read-jobs.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
 import type { ServiceEvent } from "../options/service-events.ts";
-import { lockApp, testService, WAIT_OPTIONS } from "../test-service.ts";
-import type { CheckResult } from "./evaluate-rules.ts";
-import { EMPTY_REPORTED_STATE, findChanges } from "./open-and-resolve.ts";
+import { createTestLockApp, testService, WAIT_OPTIONS } from "../test-service.ts";
+import type { AlertCheckResult } from "./evaluate-rules.ts";
+import { EMPTY_SENT_ALERTS_STATE, findAlertChanges } from "./open-and-resolve.ts";
 import { checkAlerts } from "./run-checks.ts";
 import { buildWebhookMessage } from "./webhook-message.ts";
 
@@ -53,7 +53,7 @@ const alertsTo = (kind: "slack" | "signed"): AlertsOptions => ({
 });
 
 const now = 10_000_000;
-const seen = (more: Partial<CheckResult>): CheckResult => ({
+const seen = (more: Partial<AlertCheckResult>): AlertCheckResult => ({
   startedAt: now,
   now,
   tenant: undefined,
@@ -102,7 +102,7 @@ test("alerts link to the dashboard and are ordered: jobs, long holds, long waits
   const loss: LockEventBody = { id: "1-0", at: 9_999_000, type: "expired", name: "lost", actor: "web" };
   const jobs = [job, { ...job, job: "failed", overdue: false }];
   const all = seen({ locks, losses: [loss, { ...loss, id: "0-1", at: now - 3_600_000 }], jobs });
-  const { alerts } = findChanges(EMPTY_REPORTED_STATE, all, options);
+  const { alerts } = findAlertChanges(EMPTY_SENT_ALERTS_STATE, all, options);
   expect(alerts.map(({ rule, name }) => `${rule} ${name}`)).toEqual([
     ...["failed failed", "overdue nightly", "held a b", "waited a b", "loss lost"],
   ]);
@@ -111,17 +111,21 @@ test("alerts link to the dashboard and are ordered: jobs, long holds, long waits
   expect(alerts[0]?.url).toBe("https://locks.example.com/#/jobs/failed");
   expect(alerts[2]?.url).toBe("https://locks.example.com/#/locks/a%20b");
   const off = { heldMs: false, waitedMs: false, losses: false, overdue: false, failed: false } as const;
-  expect(findChanges(EMPTY_REPORTED_STATE, all, { ...options, ...off }).alerts).toEqual([]);
+  expect(findAlertChanges(EMPTY_SENT_ALERTS_STATE, all, { ...options, ...off }).alerts).toEqual([]);
 });
 
 test("an alert is resolved only after a complete check shows that the problem is gone", () => {
-  const open = findChanges(
-    EMPTY_REPORTED_STATE,
+  const open = findAlertChanges(
+    EMPTY_SENT_ALERTS_STATE,
     seen({ locks: [lockHeld("a", 3_600_000)], jobs: [job] }),
     options,
   );
-  const later = (more: Partial<CheckResult>) =>
-    findChanges(open.nextState ?? EMPTY_REPORTED_STATE, seen({ now: now + 60_000, ...more }), options);
+  const later = (more: Partial<AlertCheckResult>) =>
+    findAlertChanges(
+      open.nextState ?? EMPTY_SENT_ALERTS_STATE,
+      seen({ now: now + 60_000, ...more }),
+      options,
+    );
   expect(later({ complete: { locks: false, jobs: false } })).toMatchObject({ alerts: [], resolved: [] });
   const {
     alerts,
@@ -136,37 +140,48 @@ test("an alert is resolved only after a complete check shows that the problem is
 });
 
 test("an alert is not resolved by a check that started before the check that raised it", () => {
-  const { nextState: reported = EMPTY_REPORTED_STATE } = findChanges(
-    EMPTY_REPORTED_STATE,
+  const { nextState: reported = EMPTY_SENT_ALERTS_STATE } = findAlertChanges(
+    EMPTY_SENT_ALERTS_STATE,
     seen({ locks: [lockHeld("a", 3_600_000)] }),
     options,
   );
-  const older = findChanges(reported, seen({ startedAt: now - 500, now: now + 500 }), options);
+  const older = findAlertChanges(reported, seen({ startedAt: now - 500, now: now + 500 }), options);
   expect(older).toMatchObject({ resolved: [], isPostponed: true });
   // The instance that sent the alert had a clock that was an hour fast.
-  expect(findChanges(reported, seen({ startedAt: now - 3_600_000 }), options).resolved).toHaveLength(1);
+  expect(findAlertChanges(reported, seen({ startedAt: now - 3_600_000 }), options).resolved).toHaveLength(1);
 });
 
 test("a long-hold alert stays open if heldMs is raised, and closes if the rule is disabled", () => {
   const check = seen({ locks: [lockHeld("a", 3_600_000)] });
-  const { nextState: reported = EMPTY_REPORTED_STATE } = findChanges(EMPTY_REPORTED_STATE, check, options);
-  expect(findChanges(reported, check, { ...options, heldMs: 7_200_000 }).resolved).toEqual([]);
-  expect(findChanges(reported, check, { ...options, heldMs: false }).resolved).toMatchObject([
+  const { nextState: reported = EMPTY_SENT_ALERTS_STATE } = findAlertChanges(
+    EMPTY_SENT_ALERTS_STATE,
+    check,
+    options,
+  );
+  expect(findAlertChanges(reported, check, { ...options, heldMs: 7_200_000 }).resolved).toEqual([]);
+  expect(findAlertChanges(reported, check, { ...options, heldMs: false }).resolved).toMatchObject([
     { text: expect.stringMatching(/^No longer watched: /) },
   ]);
 });
 
 test("an alert stored by an earlier version stays open until its job succeeds", () => {
-  const [alert] = findChanges(EMPTY_REPORTED_STATE, seen({ jobs: [job] }), options).alerts;
-  const stored = { ...EMPTY_REPORTED_STATE, open: alert ? [{ alert, keys: ["job nightly"] }] : [] };
+  const [alert] = findAlertChanges(EMPTY_SENT_ALERTS_STATE, seen({ jobs: [job] }), options).alerts;
+  const stored = { ...EMPTY_SENT_ALERTS_STATE, open: alert ? [{ alert, keys: ["job nightly"] }] : [] };
   const running = { ...job, state: "running", overdue: false, error: null } as const;
-  expect(findChanges(stored, seen({ jobs: [running] }), options)).toMatchObject({ alerts: [], resolved: [] });
-  const { resolved } = findChanges(stored, seen({ jobs: [{ ...running, lastSucceededAt: now }] }), options);
+  expect(findAlertChanges(stored, seen({ jobs: [running] }), options)).toMatchObject({
+    alerts: [],
+    resolved: [],
+  });
+  const { resolved } = findAlertChanges(
+    stored,
+    seen({ jobs: [{ ...running, lastSucceededAt: now }] }),
+    options,
+  );
   expect(resolved).toMatchObject([{ id: alert?.id }]);
 });
 
 test("a lost-lease alert is signed, retried if delivery fails, and not sent again after it succeeds", async () => {
-  const { context, record } = lockApp(service.options());
+  const { context, record } = createTestLockApp(service.options());
   const alerts = alertsTo("signed");
   const now = Date.now();
   const lost = (name: string) => record([{ type: "lost", name, attempt: name, fence: (now - 5000) * 1000 }]);
@@ -197,8 +212,8 @@ test("a lost-lease alert is signed, retried if delivery fails, and not sent agai
 
 test("requests to /healthz trigger alerts, and names are escaped for Slack", async () => {
   const options = service.options();
-  await lockApp(options).record([{ type: "lost", name: "<!channel> *a*", attempt: "a" }]);
-  const app = lockApp({ ...options, alerts: alertsTo("slack") });
+  await createTestLockApp(options).record([{ type: "lost", name: "<!channel> *a*", attempt: "a" }]);
+  const app = createTestLockApp({ ...options, alerts: alertsTo("slack") });
   await app.call("GET", "/healthz");
   await vi.waitFor(() => expect(received).toHaveLength(1), WAIT_OPTIONS);
   const { text, blocks } = JSON.parse(received[0]?.body ?? "");
@@ -212,7 +227,7 @@ test("requests to /healthz trigger alerts, and names are escaped for Slack", asy
 test("no webhook is sent if its hostname resolves to a private network address", async () => {
   const reported: string[] = [];
   const onEvent = ({ type }: { type: string }) => void reported.push(type);
-  const { context, record } = lockApp({ ...service.options(), onEvent });
+  const { context, record } = createTestLockApp({ ...service.options(), onEvent });
   await record([{ type: "lost", name: "a", attempt: "a" }]);
   const platform = globalThis.fetch;
   const sent = vi.fn(async () => new Response());
@@ -236,8 +251,8 @@ test("a Slack message includes all 60 alerts without exceeding Slack's limit of 
 });
 
 test("a maximum-length lock name does not push a Slack block over the 3,000-character limit", async () => {
-  const { alerts } = findChanges(
-    EMPTY_REPORTED_STATE,
+  const { alerts } = findAlertChanges(
+    EMPTY_SENT_ALERTS_STATE,
     seen({ locks: [lockHeld("請".repeat(512), 3_600_000)] }),
     options,
   );
@@ -250,7 +265,7 @@ test("other tenants still get their alerts if the check for one tenant fails", a
   const options = service.options();
   const reported: unknown[] = [];
   const onEvent = (event: ServiceEvent) => void (event.type === "trouble" && reported.push(event.tenant));
-  const { context, record } = lockApp({ ...options, onEvent });
+  const { context, record } = createTestLockApp({ ...options, onEvent });
   for (const tenant of ["acme", "broken"]) await record([{ type: "lost", name: "a" }], { tenant });
   const losses = `${options.namespace}.broken:svc:losses`;
   await service.gateway.command("DEL", losses);

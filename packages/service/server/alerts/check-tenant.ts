@@ -5,13 +5,17 @@ import { latestEvents } from "../history/read-stream-entries.ts";
 import { databaseProblem } from "../instance/database-replies.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
 import type { ScanStatus } from "../inventory/database-scan.ts";
-import { mayHideOlderHolder } from "../inventory/lock-snapshot.ts";
-import { type AllJobs, JOBS_REFRESH_INTERVALS, readJobs } from "../inventory/read-jobs.ts";
-import { type AllLocks, readLocks } from "../inventory/read-locks.ts";
+import { isOldestHolderUnknown } from "../inventory/lock-snapshot.ts";
+import { JOBS_REFRESH_INTERVALS, type JobInventory, readJobs } from "../inventory/read-jobs.ts";
+import { type LockInventory, readLocks } from "../inventory/read-locks.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
-import { type CheckPlan, latestFailure } from "./check-schedule.ts";
+import { type CheckSchedule, latestFailure } from "./check-schedule.ts";
 import { MAX_LOSSES_PER_CHECK } from "./create-alert.ts";
-import { type CheckResult, DEFAULT_HELD_MS, DEFAULT_WAITED_MS } from "./evaluate-rules.ts";
+import {
+  type AlertCheckResult,
+  DEFAULT_HOLD_THRESHOLD_MS,
+  DEFAULT_WAIT_THRESHOLD_MS,
+} from "./evaluate-rules.ts";
 import { reportAlertError } from "./send-webhooks.ts";
 
 /** Maximum interval between checks of a tenant. The interval is doubled for a tenant with no locks in use. */
@@ -19,7 +23,7 @@ const MAX_CHECK_INTERVAL_MS = 300_000;
 
 interface CheckTenantOptions {
   readonly scan: ScanStatus;
-  readonly before: CheckPlan | undefined;
+  readonly before: CheckSchedule | undefined;
   readonly readsHistory: boolean;
   readonly readsAllJobs: boolean;
 }
@@ -28,27 +32,27 @@ interface CheckTenantOptions {
 export async function checkTenant(
   context: TenantContext,
   alertOptions: AlertsOptions,
-  { scan, before: previousPlan, readsHistory, readsAllJobs }: CheckTenantOptions,
-): Promise<{ readonly check: CheckResult; readonly plan: CheckPlan }> {
+  { scan, before: previousSchedule, readsHistory, readsAllJobs }: CheckTenantOptions,
+): Promise<{ readonly check: AlertCheckResult; readonly plan: CheckSchedule }> {
   const { tenant } = context;
   const checkedAt = Date.now();
   const reportReadError = (error: unknown) =>
     void reportAlertError(context, databaseProblem(error).logMessage);
-  const [locks, jobs, lossHistory] = await Promise.all([
+  const [locks, jobs, lostLeaseHistory] = await Promise.all([
     readLocks(context, scan, "oldest").catch(reportReadError),
     readJobs(context, scan, readsAllJobs ? JOBS_REFRESH_INTERVALS.now : JOBS_REFRESH_INTERVALS.alerts).catch(
       reportReadError,
     ),
     readsHistory
-      ? readLosses(context).catch(reportReadError)
-      : { losses: [], nextAt: previousPlan?.historyAt },
+      ? readLostLeases(context).catch(reportReadError)
+      : { losses: [], nextAt: previousSchedule?.historyAt },
   ]);
   if (locks?.hasReadAllNames === false || jobs?.complete === false)
     reportAlertError(context, "There are too many locks or jobs to check them all.");
-  if (locks && alertOptions.heldMs !== false) reportHiddenHolders(context, locks);
+  if (locks && alertOptions.heldMs !== false) reportUnknownOldestHolders(context, locks);
 
   const complete = { locks: locks?.complete ?? false, jobs: jobs?.complete ?? false };
-  const losses = lossHistory?.losses ?? [];
+  const losses = lostLeaseHistory?.losses ?? [];
   const check = {
     startedAt: checkedAt,
     now: Date.now(),
@@ -58,7 +62,7 @@ export async function checkTenant(
     jobs: jobs?.jobs ?? [],
     complete,
   };
-  const historyAt = lossHistory ? lossHistory.nextAt : 0;
+  const historyAt = lostLeaseHistory ? lostLeaseHistory.nextAt : 0;
   const inventoryAt = Math.min(
     locks ? nextLockCheckAt(locks, alertOptions) : 0,
     jobs ? nextJobCheckAt(jobs) : 0,
@@ -73,8 +77,8 @@ export async function checkTenant(
   };
 }
 
-function reportHiddenHolders(context: TenantContext, { locks }: AllLocks): void {
-  const sharedLockCount = locks.filter(mayHideOlderHolder).length;
+function reportUnknownOldestHolders(context: TenantContext, { locks }: LockInventory): void {
+  const sharedLockCount = locks.filter(isOldestHolderUnknown).length;
   if (sharedLockCount === 0) return;
   const locksText = sharedLockCount === 1 ? "1 shared lock" : `${sharedLockCount} shared locks`;
   reportAlertError(
@@ -83,12 +87,12 @@ function reportHiddenHolders(context: TenantContext, { locks }: AllLocks): void 
   );
 }
 
-async function readLosses(
+async function readLostLeases(
   context: TenantContext,
 ): Promise<{ losses: LockEventBody[]; nextAt: number | undefined }> {
   if (!context.service.options.hasHistory) return { losses: [], nextAt: undefined };
   // If this fails, use the losses already recorded. The next check retries.
-  const isBehind = await processHistory(context).catch((error) => {
+  const hasUnprocessedEvents = await processHistory(context).catch((error) => {
     reportAlertError(context, databaseProblem(error).logMessage);
     return true;
   });
@@ -96,20 +100,20 @@ async function readLosses(
     latestEvents(context.db, context.keys.latestLosses, 0, MAX_LOSSES_PER_CHECK),
     readNextExpiry(context),
   ]);
-  return { losses, nextAt: isBehind ? 0 : expiresAt };
+  return { losses, nextAt: hasUnprocessedEvents ? 0 : expiresAt };
 }
 
 /** Returns when a hold or wait could next exceed its threshold, including one that starts after this check. */
 function nextLockCheckAt(
-  { locks, readAt }: AllLocks,
-  { heldMs = DEFAULT_HELD_MS, waitedMs = DEFAULT_WAITED_MS }: AlertsOptions,
+  { locks, readAt }: LockInventory,
+  { heldMs = DEFAULT_HOLD_THRESHOLD_MS, waitedMs = DEFAULT_WAIT_THRESHOLD_MS }: AlertsOptions,
 ): number {
-  const maxHeldMs = heldMs || Infinity;
-  const maxWaitedMs = waitedMs || Infinity;
-  const intervalMs = Math.min(maxHeldMs, maxWaitedMs, MAX_CHECK_INTERVAL_MS);
+  const holdThresholdMs = heldMs || Infinity;
+  const waitThresholdMs = waitedMs || Infinity;
+  const intervalMs = Math.min(holdThresholdMs, waitThresholdMs, MAX_CHECK_INTERVAL_MS);
   const thresholdTimes = locks.flatMap(({ holder, waitingSince = Infinity }) => [
-    (holder?.since ?? Infinity) + maxHeldMs,
-    waitingSince + maxWaitedMs,
+    (holder?.since ?? Infinity) + holdThresholdMs,
+    waitingSince + waitThresholdMs,
   ]);
   return earliestTime(
     thresholdTimes.filter((at) => at > readAt),
@@ -117,7 +121,7 @@ function nextLockCheckAt(
   );
 }
 
-function nextJobCheckAt({ jobs, readAt }: AllJobs): number {
+function nextJobCheckAt({ jobs, readAt }: JobInventory): number {
   // If the tenant has no jobs, don't schedule a check just to read them. The checks scheduled for its locks already run
   // often enough.
   const fullReadAt = jobs.length > 0 ? readAt + JOBS_REFRESH_INTERVALS.alerts() : Infinity;

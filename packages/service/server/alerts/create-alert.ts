@@ -1,5 +1,5 @@
 import type { AlertsOptions } from "../options/alerts.ts";
-import type { AlertRule, Finding } from "./describe-problems.ts";
+import type { AlertRule, DetectedProblem } from "./describe-problems.ts";
 
 /** A webhook payload describing one problem, or multiple problems of the same kind. */
 export interface Alert {
@@ -17,11 +17,11 @@ export interface Alert {
   readonly url: string;
 }
 
-const MAX_NAMES = 20;
+const MAX_NAMES_PER_ALERT = 20;
 /** Maximum number of lost leases read per check. */
 export const MAX_LOSSES_PER_CHECK = 200;
 
-const GROUP_MESSAGES: Readonly<Record<AlertRule, string>> = {
+const GROUPED_ALERT_TEXTS: Readonly<Record<AlertRule, string>> = {
   failed: "jobs have failed",
   overdue: "jobs are overdue",
   held: "locks have been held for a long time",
@@ -30,11 +30,11 @@ const GROUP_MESSAGES: Readonly<Record<AlertRule, string>> = {
 };
 
 export function createAlert(
-  problems: readonly Finding[],
+  problems: readonly DetectedProblem[],
   tenant: string | undefined,
   { dashboardUrl }: AlertsOptions,
 ): Alert {
-  const [firstProblem] = problems as [Finding];
+  const [firstProblem] = problems as [DetectedProblem];
   const { key, occurrence, rule, name } = firstProblem;
   const since = Math.min(...problems.map((problem) => problem.since));
   const pageUrl = `${dashboardUrl.replace(/\/+$/, "")}/#/${rule === "overdue" || rule === "failed" ? "jobs" : "locks"}`;
@@ -46,13 +46,13 @@ export function createAlert(
     name,
     since,
   };
-  const url = `${pageUrl}${problems.length === 1 ? toPath(name) : ""}${tenantQuery}`;
+  const url = `${pageUrl}${problems.length === 1 ? nameToUrlPath(name) : ""}${tenantQuery}`;
   const formatAlertLine = (text: string) => toOneLine(tenant === undefined ? text : `[${tenant}] ${text}`);
   if (problems.length === 1) return { ...baseFields, text: formatAlertLine(firstProblem.text), url };
-  const names = [...new Set(problems.map((problem) => problem.name))].slice(0, MAX_NAMES);
+  const names = [...new Set(problems.map((problem) => problem.name))].slice(0, MAX_NAMES_PER_ALERT);
   const namesText = names.slice(0, 3).join(", ");
   const isExactCount = rule !== "loss" || problems.length < MAX_LOSSES_PER_CHECK;
-  const text = `${problems.length}${isExactCount ? "" : " or more"} ${GROUP_MESSAGES[rule]}: ${namesText}${names.length > 3 ? " and others" : ""}.`;
+  const text = `${problems.length}${isExactCount ? "" : " or more"} ${GROUPED_ALERT_TEXTS[rule]}: ${namesText}${names.length > 3 ? " and others" : ""}.`;
   return { ...baseFields, names, text: formatAlertLine(text), url };
 }
 
@@ -63,7 +63,7 @@ const MAX_PATH_LENGTH = 2000;
  * Returns the name as a URL path. If the path is too long or the name has an unpaired surrogate, returns "", so the
  * alert links to the list page instead.
  */
-function toPath(name: string): string {
+function nameToUrlPath(name: string): string {
   const path = name.isWellFormed() ? `/${encodeURIComponent(name)}` : "";
   return path.length > MAX_PATH_LENGTH ? "" : path;
 }

@@ -7,7 +7,7 @@ import type { JobSnapshot } from "../inventory/read-jobs.ts";
 
 export type AlertRule = "failed" | "overdue" | "held" | "waited" | "loss";
 
-export interface Finding {
+export interface DetectedProblem {
   /**
    * Identifies the problem for as long as it lasts. A hold's key is based on its fencing token. A queue's or job's key
    * is based on its name.
@@ -22,21 +22,21 @@ export interface Finding {
   readonly text: string;
 }
 
-export function jobProblemKey({ job }: JobSnapshot): string {
+export function jobAlertKey({ job }: JobSnapshot): string {
   return `job ${job}`;
 }
 
 /** All holders of a shared lock share one alert. */
-export function longHoldKey({ name, kind, holder }: LockSnapshot): string {
+export function longHoldAlertKey({ name, kind, holder }: LockSnapshot): string {
   return kind === "mutex" ? `held ${name} ${holder?.fence ?? holder?.hash}` : `held ${name}`;
 }
 
-export function longWaitKey({ name }: LockSnapshot): string {
+export function longWaitAlertKey({ name }: LockSnapshot): string {
   return `waited ${name}`;
 }
 
-export function jobProblem(rule: AlertRule, snapshot: JobSnapshot, now: number): Finding {
-  const { job, error, lastSucceededAt, startedAt } = snapshot;
+export function jobProblem(rule: AlertRule, jobSnapshot: JobSnapshot, now: number): DetectedProblem {
+  const { job, error, lastSucceededAt, startedAt } = jobSnapshot;
   const lastSuccessText = lastSucceededAt === null ? "never" : `${formatDuration(now - lastSucceededAt)} ago`;
   const errorText = error ? ` (${error})` : "";
   const text =
@@ -44,27 +44,27 @@ export function jobProblem(rule: AlertRule, snapshot: JobSnapshot, now: number):
       ? `The job ${job} has failed${errorText}; last success: ${lastSuccessText}.`
       : `The job ${job} is overdue; last success: ${lastSuccessText}${errorText && `; its latest run failed${errorText}`}.`;
   const since = lastSucceededAt ?? startedAt ?? 0;
-  return { key: jobProblemKey(snapshot), occurrence: since, rule, name: job, since, text };
+  return { key: jobAlertKey(jobSnapshot), occurrence: since, rule, name: job, since, text };
 }
 
-export function longHoldProblem(lock: LockSnapshot, since: number, now: number): Finding {
+export function longHoldProblem(lock: LockSnapshot, since: number, now: number): DetectedProblem {
   const { name, kind, holder } = lock;
   const waiterCount = countLiveWaiters(lock);
   const holderName = displayNameFromMetadata(holder?.metadata);
   const heldText = `${name} has been held for ${formatDuration(now - since)}${holderName ? ` by ${holderName}` : ""}`;
   const text = `${heldText}; ${waiterCount || "no"} ${waiterCount > 1 ? "callers are" : "caller is"} waiting for it.`;
   const occurrence = kind === "mutex" ? undefined : holder?.fence;
-  return { key: longHoldKey(lock), occurrence, rule: "held", name, since, text };
+  return { key: longHoldAlertKey(lock), occurrence, rule: "held", name, since, text };
 }
 
-export function longWaitProblem(lock: LockSnapshot, since: number, now: number): Finding {
+export function longWaitProblem(lock: LockSnapshot, since: number, now: number): DetectedProblem {
   const { name, joinedAt } = lock;
   const waiterCount = countLiveWaiters(lock);
   const text = `${waiterCount} ${waiterCount === 1 ? "waiter" : "waiters"} for ${name}; longest wait: ${formatDuration(now - since)}.`;
-  return { key: longWaitKey(lock), occurrence: joinedAt, rule: "waited", name, since, text };
+  return { key: longWaitAlertKey(lock), occurrence: joinedAt, rule: "waited", name, since, text };
 }
 
-export function lossProblem(event: LockEventBody): Finding {
+export function lostLeaseProblem(event: LockEventBody): DetectedProblem {
   const { id, at: since, name, type, actor, actorLabel = actor, holderName, reason } = event;
   const ownerName = holderName ?? actorLabel;
   const text =

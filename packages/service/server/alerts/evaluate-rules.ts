@@ -1,15 +1,15 @@
 import type { LockEventBody } from "../../protocol/index.ts";
-import { isElectionLock, type LockSnapshot, mayHideOlderHolder } from "../inventory/lock-snapshot.ts";
+import { isElectionLock, isOldestHolderUnknown, type LockSnapshot } from "../inventory/lock-snapshot.ts";
 import { hasFailed, type JobSnapshot } from "../inventory/read-jobs.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
 import {
   type AlertRule,
-  type Finding,
+  type DetectedProblem,
+  jobAlertKey,
   jobProblem,
-  jobProblemKey,
-  longHoldKey,
+  longHoldAlertKey,
   longHoldProblem,
-  longWaitKey,
+  longWaitAlertKey,
   longWaitProblem,
 } from "./describe-problems.ts";
 
@@ -23,7 +23,7 @@ import {
  * wait  a live waiter has waited for waitedMs      none has waited half that long, so a slow queue alerts once
  */
 
-export interface CheckResult {
+export interface AlertCheckResult {
   readonly startedAt: number;
   readonly now: number;
   readonly locks: readonly LockSnapshot[];
@@ -34,7 +34,7 @@ export interface CheckResult {
   readonly complete: { readonly locks: boolean; readonly jobs: boolean };
 }
 
-export type OpenProblem = Pick<Finding, "key" | "rule" | "since">;
+export type OpenProblem = Pick<DetectedProblem, "key" | "rule" | "since">;
 
 /**
  * `unwatched` means the problem is no longer monitored, because its job is gone or its rule is disabled. It doesn't
@@ -42,15 +42,18 @@ export type OpenProblem = Pick<Finding, "key" | "rule" | "since">;
  */
 export type ProblemState = "open" | "resolved" | "unwatched";
 
-export const DEFAULT_HELD_MS = 3_600_000;
-export const DEFAULT_WAITED_MS = 300_000;
+export const DEFAULT_HOLD_THRESHOLD_MS = 3_600_000;
+export const DEFAULT_WAIT_THRESHOLD_MS = 300_000;
 /** Tolerance for database latency, which makes a holder's `since` vary between reads. */
 const SAME_HOLDER_TOLERANCE_MS = 1000;
 
 /** Returns all problems that warrant an alert, including those already reported. */
-export function findProblems({ now, locks, jobs }: CheckResult, options: AlertsOptions): Finding[] {
-  const { heldMs = DEFAULT_HELD_MS, waitedMs = DEFAULT_WAITED_MS } = options;
-  const problems: Finding[] = [];
+export function findProblems(
+  { now, locks, jobs }: AlertCheckResult,
+  options: AlertsOptions,
+): DetectedProblem[] {
+  const { heldMs = DEFAULT_HOLD_THRESHOLD_MS, waitedMs = DEFAULT_WAIT_THRESHOLD_MS } = options;
+  const problems: DetectedProblem[] = [];
   for (const job of jobs) {
     const rule = findViolatedRule(job, options);
     if (rule) problems.push(jobProblem(rule, job, now));
@@ -75,24 +78,25 @@ function findViolatedRule(
 
 export function findProblemStates(
   openProblems: readonly OpenProblem[],
-  check: CheckResult,
+  checkResult: AlertCheckResult,
   options: AlertsOptions,
 ): Map<string, ProblemState> {
   if (openProblems.length === 0) return new Map();
-  const jobs = new Map(check.jobs.map((job) => [jobProblemKey(job), job]));
+  const jobs = new Map(checkResult.jobs.map((job) => [jobAlertKey(job), job]));
   const locks = new Map<string, LockSnapshot>();
-  for (const lock of check.locks) locks.set(longHoldKey(lock), lock).set(longWaitKey(lock), lock);
-  const findState = (problem: OpenProblem) =>
+  for (const lock of checkResult.locks)
+    locks.set(longHoldAlertKey(lock), lock).set(longWaitAlertKey(lock), lock);
+  const findProblemState = (problem: OpenProblem) =>
     problem.rule === "failed" || problem.rule === "overdue"
-      ? findJobState(problem, jobs.get(problem.key), check, options)
-      : findLockState(problem, locks.get(problem.key), check, options);
-  return new Map(openProblems.map((problem) => [problem.key, findState(problem)]));
+      ? findJobProblemState(problem, jobs.get(problem.key), checkResult, options)
+      : findLockProblemState(problem, locks.get(problem.key), checkResult, options);
+  return new Map(openProblems.map((problem) => [problem.key, findProblemState(problem)]));
 }
 
-function findJobState(
+function findJobProblemState(
   { since }: OpenProblem,
   job: JobSnapshot | undefined,
-  { complete }: CheckResult,
+  { complete }: AlertCheckResult,
   options: AlertsOptions,
 ): ProblemState {
   if (!job) return complete.jobs ? "unwatched" : "open";
@@ -100,17 +104,17 @@ function findJobState(
   return hasSucceeded && !findViolatedRule(job, options) ? "resolved" : "open";
 }
 
-function findLockState(
+function findLockProblemState(
   { rule, since }: OpenProblem,
   lock: LockSnapshot | undefined,
-  { now, complete }: CheckResult,
-  { heldMs = DEFAULT_HELD_MS, waitedMs = DEFAULT_WAITED_MS }: AlertsOptions,
+  { now, complete }: AlertCheckResult,
+  { heldMs = DEFAULT_HOLD_THRESHOLD_MS, waitedMs = DEFAULT_WAIT_THRESHOLD_MS }: AlertsOptions,
 ): ProblemState {
   const thresholdMs = rule === "held" ? heldMs : waitedMs;
   if (thresholdMs === false) return "unwatched";
   if (!lock) return complete.locks ? "resolved" : "open";
   if (rule === "waited") return now - (lock.waitingSince ?? now) >= thresholdMs / 2 ? "open" : "resolved";
-  if (mayHideOlderHolder(lock)) return "open";
+  if (isOldestHolderUnknown(lock)) return "open";
   const heldSince = lock.holder?.since ?? Infinity;
   return heldSince <= since + SAME_HOLDER_TOLERANCE_MS || now - heldSince >= thresholdMs
     ? "open"

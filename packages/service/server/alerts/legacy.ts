@@ -3,4 +3,4 @@
 import type { Alert } from "./create-alert.ts";
 
 /** Earlier builds didn't store per-problem start times, so use the alert's. */
-export const legacySince = (alert: Alert): Alert["since"] => alert.since;
+export const legacyProblemStartTime = (alert: Alert): Alert["since"] => alert.since;

@@ -1,12 +1,12 @@
 import { isIdAfter } from "../history/read-stream-entries.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
 import { type Alert, createAlert } from "./create-alert.ts";
-import { type AlertRule, type Finding, lossProblem } from "./describe-problems.ts";
-import { type CheckResult, findProblemStates, findProblems } from "./evaluate-rules.ts";
-import { legacySince } from "./legacy.ts";
+import { type AlertRule, type DetectedProblem, lostLeaseProblem } from "./describe-problems.ts";
+import { type AlertCheckResult, findProblemStates, findProblems } from "./evaluate-rules.ts";
+import { legacyProblemStartTime } from "./legacy.ts";
 
 /** The stored record of what a webhook was sent. Later versions may add fields. */
-export interface ReportedState {
+export interface SentAlertsState {
   readonly open: readonly OpenAlert[];
   /** After a grouped alert, new problems for that rule are held back until this time. */
   readonly quiet: Partial<Record<AlertRule, number>>;
@@ -21,14 +21,14 @@ interface OpenAlert {
   readonly since?: Readonly<Record<string, number>>;
 }
 
-export const EMPTY_REPORTED_STATE: ReportedState = { open: [], quiet: {}, loss: "0-0", checkedAt: 0 };
+export const EMPTY_SENT_ALERTS_STATE: SentAlertsState = { open: [], quiet: {}, loss: "0-0", checkedAt: 0 };
 
 export interface AlertChanges {
   readonly alerts: readonly Alert[];
   /** A grouped alert resolves when its last problem ends. */
   readonly resolved: readonly Alert[];
   /** The record to store after delivery, or `undefined` if no update is needed. */
-  readonly nextState: ReportedState | undefined;
+  readonly nextState: SentAlertsState | undefined;
   /** Whether anything remains for a later check to send. */
   readonly isPostponed: boolean;
 }
@@ -49,44 +49,52 @@ const QUIET_PERIOD_MS = 900_000;
 const MAX_LOSS_AGE_MS = 2 * QUIET_PERIOD_MS;
 const MAX_PROBLEMS_PER_RULE = 1000;
 /** How often the stored record of open alerts is rewritten. If the record expired, the alerts would be sent again. */
-const RENEW_INTERVAL_MS = 86_400_000;
+const STATE_REWRITE_INTERVAL_MS = 86_400_000;
 /**
  * No check takes this long. If the stored `checkedAt` is more than this long after the current check started, it came
  * from a bad clock and must not block alerts.
  */
-const MAX_CHECK_MS = 60_000;
+const MAX_CHECK_DURATION_MS = 60_000;
 
-export function findChanges(
-  previousState: ReportedState,
-  check: CheckResult,
+export function findAlertChanges(
+  previousState: SentAlertsState,
+  checkResult: AlertCheckResult,
   options: AlertsOptions,
 ): AlertChanges {
-  const stateAgeMs = check.startedAt - previousState.checkedAt;
+  const stateAgeMs = checkResult.startedAt - previousState.checkedAt;
   // Another instance has already reported a newer check. Report nothing, because this check's older data would undo
   // that report.
-  if (stateAgeMs < 0 && stateAgeMs > -MAX_CHECK_MS)
+  if (stateAgeMs < 0 && stateAgeMs > -MAX_CHECK_DURATION_MS)
     return { alerts: [], resolved: [], nextState: undefined, isPostponed: true };
-  const { stillOpenAlerts, resolved, hasEndedProblem } = resolveAlerts(previousState.open, check, options);
-  const { openedAlerts, quiet, loss, isPostponed } = openNewAlerts(previousState, check, options);
+  const { stillOpenAlerts, resolved, hasEndedProblem } = resolveAlerts(
+    previousState.open,
+    checkResult,
+    options,
+  );
+  const { openedAlerts, quiet, loss, isPostponed } = openNewAlerts(previousState, checkResult, options);
   // Losses are one-time events, so they never stay open.
   const open = [...stillOpenAlerts, ...openedAlerts.filter(({ alert }) => alert.rule !== "loss")];
-  const mustStore =
+  const shouldStoreState =
     hasEndedProblem ||
     openedAlerts.length > 0 ||
-    (open.length > 0 && Math.abs(stateAgeMs) >= RENEW_INTERVAL_MS);
+    (open.length > 0 && Math.abs(stateAgeMs) >= STATE_REWRITE_INTERVAL_MS);
   return {
     alerts: openedAlerts.map(({ alert }) => alert),
     resolved,
-    nextState: mustStore ? { open, quiet, loss, checkedAt: check.startedAt } : undefined,
+    nextState: shouldStoreState ? { open, quiet, loss, checkedAt: checkResult.startedAt } : undefined,
     isPostponed,
   };
 }
 
-function resolveAlerts(openAlerts: readonly OpenAlert[], check: CheckResult, options: AlertsOptions) {
+function resolveAlerts(
+  openAlerts: readonly OpenAlert[],
+  checkResult: AlertCheckResult,
+  options: AlertsOptions,
+) {
   const problems = openAlerts.flatMap(({ alert, keys, since }) =>
-    keys.map((key) => ({ key, rule: alert.rule, since: since?.[key] ?? legacySince(alert) })),
+    keys.map((key) => ({ key, rule: alert.rule, since: since?.[key] ?? legacyProblemStartTime(alert) })),
   );
-  const stateByKey = findProblemStates(problems, check, options);
+  const stateByKey = findProblemStates(problems, checkResult, options);
   const stillOpenAlerts: OpenAlert[] = [];
   const resolved: Alert[] = [];
   for (const openAlert of openAlerts) {
@@ -105,16 +113,20 @@ function resolveAlerts(openAlerts: readonly OpenAlert[], check: CheckResult, opt
   };
 }
 
-function openNewAlerts(previousState: ReportedState, check: CheckResult, options: AlertsOptions) {
-  const { now, tenant } = check;
+function openNewAlerts(
+  previousState: SentAlertsState,
+  checkResult: AlertCheckResult,
+  options: AlertsOptions,
+) {
+  const { now, tenant } = checkResult;
   const reportedKeys = new Set(previousState.open.flatMap(({ keys }) => keys));
-  const losses = (options.losses === false ? [] : check.losses).filter(
+  const newLossEvents = (options.losses === false ? [] : checkResult.losses).filter(
     ({ id, at }) => isIdAfter(id, previousState.loss) && now - at < MAX_LOSS_AGE_MS,
   );
-  const problems = findProblems(check, options).filter(({ key }) => !reportedKeys.has(key));
-  const newProblems = [...problems, ...losses.map(lossProblem)];
+  const problems = findProblems(checkResult, options).filter(({ key }) => !reportedKeys.has(key));
+  const newProblems = [...problems, ...newLossEvents.map(lostLeaseProblem)];
   const quiet = { ...previousState.quiet };
-  const problemGroups: Finding[][] = [];
+  const problemGroups: DetectedProblem[][] = [];
   let { loss } = previousState;
   for (const rule of Object.keys(MAX_INDIVIDUAL_ALERTS) as AlertRule[]) {
     const ruleProblems = newProblems
@@ -124,7 +136,7 @@ function openNewAlerts(previousState: ReportedState, check: CheckResult, options
     const shouldGroup = ruleProblems.length > MAX_INDIVIDUAL_ALERTS[rule];
     if (shouldGroup) quiet[rule] = now + QUIET_PERIOD_MS;
     problemGroups.push(...(shouldGroup ? [ruleProblems] : ruleProblems.map((problem) => [problem])));
-    for (const { id } of rule === "loss" ? losses : []) if (isIdAfter(id, loss)) loss = id;
+    for (const { id } of rule === "loss" ? newLossEvents : []) if (isIdAfter(id, loss)) loss = id;
   }
   const openedAlerts = problemGroups.map((group) => ({
     alert: createAlert(group, tenant, options),

@@ -1,27 +1,27 @@
 import { getRuntimeKey } from "hono/adapter";
 import { databaseProblem } from "../instance/database-replies.ts";
-import { perService } from "../instance/service-state.ts";
+import { memoizePerService } from "../instance/service-state.ts";
 import { forTenant, type TenantContext } from "../instance/tenant-context.ts";
 import { advanceScan, SCAN_STEP_INTERVALS } from "../inventory/database-scan.ts";
-import { INVENTORY_READ_REQUESTS } from "../inventory/read-locks.ts";
+import { REQUESTS_PER_INVENTORY_READ } from "../inventory/read-locks.ts";
 import { MAX_TENANTS, readTenants } from "../inventory/read-tenants.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
 import {
-  type CheckPlan,
+  type CheckSchedule,
   isCheckDue,
   readCheckTriggers,
-  storePlans,
+  storeCheckSchedules,
   wasActiveSinceCheck,
 } from "./check-schedule.ts";
 import { checkTenant } from "./check-tenant.ts";
-import { REQUESTS_PER_SEND, reportAlertError, sendChanges } from "./send-webhooks.ts";
+import { DB_REQUESTS_PER_SEND, reportAlertError, sendAlertChanges } from "./send-webhooks.ts";
 
 /** Minimum interval between an instance's checks. Just under a minute, which is how often monitors call. */
 const MIN_CHECK_INTERVAL_MS = 55_000;
 /** An HTTP request skips the check if fewer database requests than this remain in its budget. */
 const MIN_REQUEST_BUDGET = 34;
 
-const getLastCheck = /* @__PURE__ */ perService((): { at: number } => ({ at: 0 }));
+const getLastCheck = /* @__PURE__ */ memoizePerService((): { at: number } => ({ at: 0 }));
 
 /**
  * Checks for problems once a minute, in the background of a request. A monitor polling /healthz is enough to trigger
@@ -56,58 +56,65 @@ async function checkDueTenants(
   isFullCheck: boolean,
 ): Promise<void> {
   const triggers = await readCheckTriggers(operatorContext);
-  const plansByTenant = new Map(triggers.plans.map((plan) => [plan.tenant, plan]));
+  const schedulesByTenant = new Map(
+    triggers.plans.map((checkSchedule) => [checkSchedule.tenant, checkSchedule]),
+  );
   // `triggers.activeAt` is the time of the latest activity in any tenant. Compare it with the operator's plan only.
   // That's enough for activity in any tenant to prevent the early return below, after which each tenant's own activity
   // is read.
-  const mayBeDue = (plan: CheckPlan) =>
-    isCheckDue(operatorContext, plan, plan.tenant === undefined ? triggers.activeAt : 0, triggers);
-  if (!isFullCheck && plansByTenant.size > 0 && !triggers.plans.some(mayBeDue)) return;
+  const mayBeDue = (checkSchedule: CheckSchedule) =>
+    isCheckDue(
+      operatorContext,
+      checkSchedule,
+      checkSchedule.tenant === undefined ? triggers.activeAt : 0,
+      triggers,
+    );
+  if (!isFullCheck && schedulesByTenant.size > 0 && !triggers.plans.some(mayBeDue)) return;
 
-  operatorContext.db.reserveRequests(REQUESTS_PER_SEND + alertOptions.webhooks.length);
-  const scan = await advanceScan(operatorContext, SCAN_STEP_INTERVALS.monitor, INVENTORY_READ_REQUESTS);
+  operatorContext.db.reserveRequests(DB_REQUESTS_PER_SEND + alertOptions.webhooks.length);
+  const scan = await advanceScan(operatorContext, SCAN_STEP_INTERVALS.monitor, REQUESTS_PER_INVENTORY_READ);
   const tenants = await readTenants(operatorContext, scan);
   const activeAtByTenant = new Map([[undefined, triggers.activeAt], ...tenants.activeAt]);
   // A tenant that no longer exists gets one final check to resolve its alerts.
-  const removedTenants = [...plansByTenant.keys()].filter((tenant) => !activeAtByTenant.has(tenant));
+  const removedTenants = [...schedulesByTenant.keys()].filter((tenant) => !activeAtByTenant.has(tenant));
   const dueTenants = [
     ...[...activeAtByTenant].filter(
       ([tenant, activeAt]) =>
-        isFullCheck || isCheckDue(operatorContext, plansByTenant.get(tenant), activeAt, triggers),
+        isFullCheck || isCheckDue(operatorContext, schedulesByTenant.get(tenant), activeAt, triggers),
     ),
     ...removedTenants.map((tenant) => [tenant, 0] as const),
   ];
   const tenantChecks = await Promise.all(
     dueTenants.map(([tenant, activeAt]) => {
-      const previousPlan = plansByTenant.get(tenant);
+      const previousSchedule = schedulesByTenant.get(tenant);
       const readsHistory =
         isFullCheck ||
-        wasActiveSinceCheck(previousPlan, activeAt) ||
-        (previousPlan?.historyAt ?? Infinity) <= Date.now();
+        wasActiveSinceCheck(previousSchedule, activeAt) ||
+        (previousSchedule?.historyAt ?? Infinity) <= Date.now();
       return checkTenant(forTenant(operatorContext, tenant), alertOptions, {
         scan,
-        before: previousPlan,
+        before: previousSchedule,
         readsHistory,
         readsAllJobs: isFullCheck,
       });
     }),
   );
-  const unsentTenants = await sendChanges(
+  const tenantsWithUnsentAlerts = await sendAlertChanges(
     operatorContext,
     alertOptions,
     tenantChecks.map(({ check }) => check),
   );
 
   for (const { plan } of tenantChecks)
-    plansByTenant.set(
+    schedulesByTenant.set(
       plan.tenant,
-      unsentTenants.has(plan.tenant) ? { ...plan, nextAt: 0, historyAt: 0, inventoryAt: 0 } : plan,
+      tenantsWithUnsentAlerts.has(plan.tenant) ? { ...plan, nextAt: 0, historyAt: 0, inventoryAt: 0 } : plan,
     );
-  await storePlans(
+  await storeCheckSchedules(
     operatorContext,
     triggers,
-    [...plansByTenant.values()].filter(
-      ({ tenant }) => activeAtByTenant.has(tenant) || unsentTenants.has(tenant),
+    [...schedulesByTenant.values()].filter(
+      ({ tenant }) => activeAtByTenant.has(tenant) || tenantsWithUnsentAlerts.has(tenant),
     ),
   );
   if (!scan.complete)

@@ -5,31 +5,31 @@ import type { AlertsOptions, AlertWebhook } from "../options/alerts.ts";
 import { isPrivateHost } from "../options/private-addresses.ts";
 import { describeFetchError, describeResponse } from "../outbound-request-errors.ts";
 import { attemptHash } from "../tokens-and-hashes.ts";
-import type { CheckResult } from "./evaluate-rules.ts";
+import type { AlertCheckResult } from "./evaluate-rules.ts";
 import {
   type AlertChanges,
-  EMPTY_REPORTED_STATE,
-  findChanges,
-  type ReportedState,
+  EMPTY_SENT_ALERTS_STATE,
+  findAlertChanges,
+  type SentAlertsState,
 } from "./open-and-resolve.ts";
 import { buildWebhookMessage } from "./webhook-message.ts";
 
 /** Database requests needed to send alerts and store the plans. */
-export const REQUESTS_PER_SEND = 4;
+export const DB_REQUESTS_PER_SEND = 4;
 /**
  * How long an instance has to send the alerts it claimed. If it crashes, another instance sends them after this time.
  */
-const CLAIM_TTL_MS = 30_000;
-const REPORTED_STATE_TTL_MS = 30 * 86_400_000;
+const SEND_CLAIM_TTL_MS = 30_000;
+const SENT_ALERTS_TTL_MS = 30 * 86_400_000;
 const WEBHOOK_TIMEOUT_MS = 10_000;
 /** Once a message has this many alerts, the remaining tenants wait for the next message. */
-const FULL_MESSAGE_ALERT_COUNT = 100;
+const MESSAGE_ALERTS_SOFT_LIMIT = 100;
 
 type MessageAlerts = Pick<AlertChanges, "alerts" | "resolved">;
 
 /** A tenant's check, and the key that stores what one webhook was sent about that tenant. */
 interface AlertSubject {
-  readonly check: CheckResult;
+  readonly check: AlertCheckResult;
   readonly key: string;
 }
 
@@ -38,21 +38,21 @@ export function reportAlertError({ onEvent, tenant }: TenantContext, reason: str
 }
 
 /** Sends each webhook one message with its new changes. Returns the tenants that still have unsent changes. */
-export async function sendChanges(
+export async function sendAlertChanges(
   operatorContext: TenantContext,
   alertOptions: AlertsOptions,
-  checks: readonly CheckResult[],
+  checkResults: readonly AlertCheckResult[],
 ): Promise<Set<string | undefined>> {
-  if (checks.length === 0) return new Set();
+  if (checkResults.length === 0) return new Set();
   const webhookIds = await Promise.all(
     alertOptions.webhooks.map(async ({ url }) => (await attemptHash(url)).slice(0, 12)),
   );
   const unsentPerWebhook = alertOptions.webhooks.map((webhook, i) => {
-    const subjects = checks.map((check) => ({
+    const alertSubjects = checkResults.map((check) => ({
       check,
       key: `${forTenant(operatorContext, check.tenant).keys.alerts}:${webhookIds[i]}`,
     }));
-    return sendToWebhook(operatorContext, alertOptions, webhook, subjects);
+    return sendToWebhook(operatorContext, alertOptions, webhook, alertSubjects);
   });
   return new Set((await Promise.all(unsentPerWebhook)).flat().map(({ check }) => check.tenant));
 }
@@ -65,30 +65,30 @@ async function sendToWebhook(
   operatorContext: TenantContext,
   alertOptions: AlertsOptions,
   webhook: AlertWebhook,
-  subjects: readonly AlertSubject[],
+  alertSubjects: readonly AlertSubject[],
 ) {
   const { redis } = operatorContext.db;
   const diffAgainstStored = ({ check }: AlertSubject, stateJson: unknown) =>
-    findChanges(
-      { ...EMPTY_REPORTED_STATE, ...readStoredObject<ReportedState>(stateJson) },
+    findAlertChanges(
+      { ...EMPTY_SENT_ALERTS_STATE, ...readStoredObject<SentAlertsState>(stateJson) },
       check,
       alertOptions,
     );
-  const storedStates = await awaitReply(redis.mget<unknown[]>(...subjects.map(({ key }) => key)));
+  const storedStates = await awaitReply(redis.mget<unknown[]>(...alertSubjects.map(({ key }) => key)));
   const unsentSubjects = new Set<AlertSubject>();
   const subjectsToClaim: AlertSubject[] = [];
   let changeCount = 0;
-  for (const [i, subject] of subjects.entries()) {
+  for (const [i, subject] of alertSubjects.entries()) {
     const changes = diffAgainstStored(subject, storedStates[i]);
     if (changes.nextState || changes.isPostponed) unsentSubjects.add(subject);
-    if (changes.nextState && changeCount < FULL_MESSAGE_ALERT_COUNT) subjectsToClaim.push(subject);
+    if (changes.nextState && changeCount < MESSAGE_ALERTS_SOFT_LIMIT) subjectsToClaim.push(subject);
     changeCount += countChanges(changes);
   }
 
   const pendingClaims = subjectsToClaim.map(async (subject) => {
     const claimPipeline = redis
       .pipeline()
-      .set(`${subject.key}:claim`, "1", { nx: true, px: CLAIM_TTL_MS })
+      .set(`${subject.key}:claim`, "1", { nx: true, px: SEND_CLAIM_TTL_MS })
       .get(subject.key);
     const [claimReply, stateJson] = await awaitReply(claimPipeline.exec<[string | null, string | null]>());
     // Compare again, since another instance may have just sent these.
@@ -117,7 +117,7 @@ async function sendToWebhook(
   const sentChanges = deliveryFailure === undefined ? claimedChanges : [];
   const pipeline = redis.pipeline();
   for (const { subject, nextState, isPostponed } of sentChanges) {
-    if (nextState) pipeline.set(subject.key, JSON.stringify(nextState), { px: REPORTED_STATE_TTL_MS });
+    if (nextState) pipeline.set(subject.key, JSON.stringify(nextState), { px: SENT_ALERTS_TTL_MS });
     if (!isPostponed) unsentSubjects.delete(subject);
   }
   await awaitReply(pipeline.del(...claimedChanges.map(({ subject }) => `${subject.key}:claim`)).exec());

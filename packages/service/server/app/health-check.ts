@@ -2,9 +2,9 @@ import { createLocks, restStore } from "@holdfast/sdk";
 import { getRuntimeKey } from "hono/adapter";
 import { readCheckTriggers } from "../alerts/check-schedule.ts";
 import type { ServiceContext } from "../instance/handler-types.ts";
-import { perService } from "../instance/service-state.ts";
+import { memoizePerService } from "../instance/service-state.ts";
 import { tenantContext } from "../instance/tenant-context.ts";
-import { stoppingProblem } from "../locks/deliver-lease.ts";
+import { shuttingDownProblem } from "../locks/deliver-lease.ts";
 
 /** How long a successful probe is cached. Health checks are unauthenticated, and every command is billed. */
 const PROBE_CACHE_MS = 1000;
@@ -15,7 +15,7 @@ const PROBE_CACHE_MS = 1000;
 const SCRIPT_PROBE_INTERVAL_MS = 3_600_000;
 
 /** The probe's timeout is short because health checks time out quickly. */
-const getProbe = /* @__PURE__ */ perService(({ options: { redis, namespace } }) => ({
+const getHealthProbe = /* @__PURE__ */ memoizePerService(({ options: { redis, namespace } }) => ({
   locks: createLocks({ store: restStore({ ...redis, timeoutMs: 1500, retry: { retries: 1 } }), namespace }),
   respondedAt: Number.NEGATIVE_INFINITY,
   /**
@@ -27,8 +27,8 @@ const getProbe = /* @__PURE__ */ perService(({ options: { redis, namespace } }) 
 
 /** `GET /healthz`: returns 200 if the store responds and the service isn't shutting down. */
 export async function checkHealth(c: ServiceContext): Promise<Response> {
-  if (c.get("options").stopping?.aborted) throw stoppingProblem();
-  const probe = getProbe(c.get("service"));
+  if (c.get("options").stopping?.aborted) throw shuttingDownProblem();
+  const probe = getHealthProbe(c.get("service"));
   // Let pages on disallowed origins detect that the service is up, so the client can report that its origin was
   // rejected.
   c.header("cross-origin-resource-policy", "cross-origin");

@@ -116,8 +116,8 @@ export async function handleUnmatchedRoute(c: ServiceContext): Promise<Response>
       paramName !== "" &&
       pathname.includes(pathPrefix) &&
       pathname.endsWith(pathSuffix);
-    const isNameCandidate = name === "" ? pathSuffix !== "" : /^[^/]+(\/[^/]+)+$/.test(name);
-    if (!matchesRoute || !isNameCandidate) continue;
+    const couldBeName = name === "" ? pathSuffix !== "" : /^[^/]+(\/[^/]+)+$/.test(name);
+    if (!matchesRoute || !couldBeName) continue;
     c.set("route", route.path);
     const routeHandler = routeHandlers.get(`${method} ${route.path}`);
     if (routeHandler) return routeHandler(c, { [paramName]: decodeURIComponent(name) });

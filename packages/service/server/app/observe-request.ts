@@ -1,4 +1,4 @@
-import { matchedEntries, notify } from "@holdfast/sdk/internal";
+import { getMatchedRouterEntries, notify } from "@holdfast/sdk/internal";
 import type { MiddlewareHandler } from "hono";
 import { PROBLEMS, type ProblemCode } from "../../protocol/index.ts";
 import { recordKeyUse } from "../accounts/api-key-last-used.ts";
@@ -28,7 +28,7 @@ export const observeRequest: MiddlewareHandler<ServiceEnv> = async (c, next) => 
   const requestInfo = {
     at: Date.now(),
     method: c.req.method,
-    route: findRoute(c),
+    route: findRoutePattern(c),
     principal: c.get("principal")?.id,
     tenant: c.get("principal")?.tenant,
   };
@@ -62,8 +62,8 @@ function describeFailure(error: Error | undefined): {
 }
 
 /** Returns the OpenAPI route pattern. It ends with `*` if no route matched. */
-function findRoute(c: ServiceContext): string {
-  const paths = matchedEntries(c).map(([, { path }]) => path);
+function findRoutePattern(c: ServiceContext): string {
+  const paths = getMatchedRouterEntries(c).map(([, { path }]) => path);
   const exactPath = paths.find((candidate) => !candidate.endsWith("*"));
   const path =
     exactPath ?? (paths[0] ?? "*").replace(/\/v1\/\*$/, (wildcardPath) => c.get("route") ?? wildcardPath);

@@ -36,7 +36,7 @@ export function mountOpenApiDocument(app: ServiceApp): void {
   app.get(DOCUMENT_PATH, (c) => {
     if (document === undefined) {
       document = app.getOpenAPI31Document({ openapi: "3.1.0", info: API_INFO });
-      describeDefaults(document);
+      moveDefaultsToDescriptions(document);
     }
     // The app may be mounted under another app's path.
     const basePath = c.req.path.slice(0, -DOCUMENT_PATH.length);
@@ -45,7 +45,7 @@ export function mountOpenApiDocument(app: ServiceApp): void {
 }
 
 /** Moves defaults into descriptions, because client generators treat fields with a `default` as required. */
-function describeDefaults(schema: unknown): void {
+function moveDefaultsToDescriptions(schema: unknown): void {
   if (typeof schema !== "object" || schema === null) return;
   for (const [key, value] of Object.entries(schema)) {
     const fields =
@@ -56,6 +56,6 @@ function describeDefaults(schema: unknown): void {
       field.description = `${description ? `${description} ` : ""}Default: ${JSON.stringify(defaultValue)}.`;
       delete field.default;
     }
-    describeDefaults(value);
+    moveDefaultsToDescriptions(value);
   }
 }

@@ -1,7 +1,7 @@
 import type { LockEventBody } from "../../protocol/index.ts";
 import { mapPerService } from "../instance/service-state.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
-import { encodeAnnouncement } from "./change-announcements.ts";
+import { encodeChangedLockNames } from "./change-announcements.ts";
 import { counterIncrements } from "./event-counters.ts";
 import { EVENT_FIELD } from "./read-stream-entries.ts";
 
@@ -15,52 +15,52 @@ type Pipeline = ReturnType<TenantContext["db"]["redis"]["pipeline"]>;
 /** How often a history's TTL is refreshed. Short TTLs are refreshed more often. */
 const TTL_REFRESH_INTERVAL_MS = 3_600_000;
 const LOSS_EVENT_TYPES: ReadonlySet<HistoryEvent["type"]> = new Set(["expired", "lost", "broken"]);
-const MAX_LOSSES = 200;
+const MAX_LOSS_EVENTS = 200;
 
-const ttlRefreshTimes = /* @__PURE__ */ mapPerService<number>(1000);
+const getTtlRefreshTimes = /* @__PURE__ */ mapPerService<number>(1000);
 
 export async function appendEvents(context: TenantContext, events: readonly HistoryEvent[]): Promise<void> {
   const { service, db, keys } = context;
   const { keepMs } = service.options.history;
-  const refreshedAt = ttlRefreshTimes(service).get(keys.events) ?? Number.NEGATIVE_INFINITY;
-  const refreshTtl = Date.now() - refreshedAt >= Math.min(TTL_REFRESH_INTERVAL_MS, keepMs / 10);
+  const refreshedAt = getTtlRefreshTimes(service).get(keys.events) ?? Number.NEGATIVE_INFINITY;
+  const shouldRefreshTtl = Date.now() - refreshedAt >= Math.min(TTL_REFRESH_INTERVAL_MS, keepMs / 10);
   const increments = [...counterIncrements(events)];
   const pipeline = db.redis.pipeline();
   for (const [field, amount] of increments) pipeline.hincrby(keys.counters, field, amount);
-  addToStream(context, pipeline, events, refreshTtl);
-  const losses = events.filter(({ type }) => LOSS_EVENT_TYPES.has(type));
-  for (const event of losses)
-    pipeline.xadd(keys.latestLosses, "*", toStreamFields(event), maxLengthOption(MAX_LOSSES));
-  if (losses.length > 0) pipeline.pexpire(keys.latestLosses, keepMs);
-  const replies = await sendPipeline(context, pipeline, refreshTtl);
-  if (refreshTtl) return;
+  addToStream(context, pipeline, events, shouldRefreshTtl);
+  const lossEvents = events.filter(({ type }) => LOSS_EVENT_TYPES.has(type));
+  for (const event of lossEvents)
+    pipeline.xadd(keys.latestLosses, "*", toStreamFields(event), maxLengthOption(MAX_LOSS_EVENTS));
+  if (lossEvents.length > 0) pipeline.pexpire(keys.latestLosses, keepMs);
+  const replies = await sendPipeline(context, pipeline, shouldRefreshTtl);
+  if (shouldRefreshTtl) return;
 
   const unwrittenEvents = events.filter((_, i) => replies[increments.length + i] === null);
-  const mayBeNewHash = increments.every(([, amount], i) => Number(replies[i]) === amount);
+  const mayHaveCreatedCounters = increments.every(([, amount], i) => Number(replies[i]) === amount);
   if (unwrittenEvents.length > 0)
     await sendPipeline(context, addToStream(context, db.redis.pipeline(), unwrittenEvents, true), true);
-  else if (mayBeNewHash) await db.redis.pexpire(keys.counters, keepMs);
+  else if (mayHaveCreatedCounters) await db.redis.pexpire(keys.counters, keepMs);
 }
 
 /**
- * @param refreshTtl - Whether to set the TTLs. If this is false and the stream doesn't exist, Redis doesn't create the
+ * @param shouldRefreshTtl - Whether to set the TTLs. If this is false and the stream doesn't exist, Redis doesn't create the
  * stream and replies `null` for each event.
  */
 function addToStream(
   { service, keys }: TenantContext,
   pipeline: Pipeline,
   events: readonly HistoryEvent[],
-  refreshTtl: boolean,
+  shouldRefreshTtl: boolean,
 ): Pipeline {
   const { events: maxEvents, keepMs } = service.options.history;
   for (const event of events)
     pipeline.xadd(keys.events, "*", toStreamFields(event), {
       ...maxLengthOption(maxEvents),
-      nomkStream: !refreshTtl,
+      nomkStream: !shouldRefreshTtl,
     });
   // This message only wakes the followers. They read the events from the stream, so they never miss or duplicate any.
-  pipeline.publish(keys.events, encodeAnnouncement(events.map(({ name }) => name)));
-  if (!refreshTtl) return pipeline;
+  pipeline.publish(keys.events, encodeChangedLockNames(events.map(({ name }) => name)));
+  if (!shouldRefreshTtl) return pipeline;
   pipeline.xtrim(keys.events, { strategy: "MINID", exactness: "~", threshold: Date.now() - keepMs });
   for (const key of [keys.events, keys.counters]) pipeline.pexpire(key, keepMs);
   return pipeline;
@@ -70,11 +70,11 @@ function addToStream(
 async function sendPipeline(
   { service, keys }: TenantContext,
   pipeline: Pipeline,
-  refreshTtl: boolean,
+  shouldRefreshTtl: boolean,
 ): Promise<unknown[]> {
-  if (refreshTtl) ttlRefreshTimes(service).set(keys.events, Date.now());
+  if (shouldRefreshTtl) getTtlRefreshTimes(service).set(keys.events, Date.now());
   return pipeline.exec<unknown[]>().catch((error) => {
-    ttlRefreshTimes(service).delete(keys.events);
+    getTtlRefreshTimes(service).delete(keys.events);
     throw error;
   });
 }

@@ -5,13 +5,13 @@ const ANY_LOCK_CHANGED = "1";
 /** Subscribers reject messages much longer than this. */
 const MAX_MESSAGE_LENGTH = 16_000;
 
-export function encodeAnnouncement(names: readonly string[]): string {
+export function encodeChangedLockNames(names: readonly string[]): string {
   const text = JSON.stringify([...new Set(names)]);
   return text.length > MAX_MESSAGE_LENGTH ? ANY_LOCK_CHANGED : text;
 }
 
 /** Returns `undefined` if any lock may have changed. */
-export function parseAnnouncement(message: string): readonly string[] | undefined {
+export function parseChangedLockNames(message: string): readonly string[] | undefined {
   try {
     const names: unknown = JSON.parse(message);
     return Array.isArray(names) ? names : undefined;

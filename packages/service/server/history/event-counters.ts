@@ -13,7 +13,7 @@ export const BUCKET_BOUNDS_MS = [
   5, 10, 25, 50, 100, 250, 500, 1000, 2500, 5000, 10_000, 30_000, 60_000, 300_000, 3_600_000,
 ] as const;
 
-const counterField = {
+const counterFieldNames = {
   count: (type: EventType) => `n:${type}`,
   bucket: (type: EventType, boundMs: number | "inf") => `b:${type}:${boundMs}`,
   sum: (type: EventType) => `s:${type}`,
@@ -28,13 +28,13 @@ export function counterIncrements(
   };
   for (const { type, heldMs, waitedMs } of events) {
     const durationMs = heldMs ?? waitedMs;
-    if (durationMs === undefined) addIncrement(counterField.count(type), 1);
+    if (durationMs === undefined) addIncrement(counterFieldNames.count(type), 1);
     else {
       addIncrement(
-        counterField.bucket(type, BUCKET_BOUNDS_MS.find((boundMs) => durationMs <= boundMs) ?? "inf"),
+        counterFieldNames.bucket(type, BUCKET_BOUNDS_MS.find((boundMs) => durationMs <= boundMs) ?? "inf"),
         1,
       );
-      addIncrement(counterField.sum(type), durationMs);
+      addIncrement(counterFieldNames.sum(type), durationMs);
     }
   }
   return amountByField;
@@ -55,15 +55,15 @@ function readEventCounts(fields: ReadonlyMap<string, number>, type: EventType): 
   const readCounter = (fieldName: string) => fields.get(fieldName) ?? 0;
   let durationCount = 0;
   const cumulativeCounts = BUCKET_BOUNDS_MS.map((boundMs) => {
-    durationCount += readCounter(counterField.bucket(type, boundMs));
+    durationCount += readCounter(counterFieldNames.bucket(type, boundMs));
     return durationCount;
   });
-  durationCount += readCounter(counterField.bucket(type, "inf"));
+  durationCount += readCounter(counterFieldNames.bucket(type, "inf"));
   return {
-    total: durationCount + readCounter(counterField.count(type)),
+    total: durationCount + readCounter(counterFieldNames.count(type)),
     cumulativeCounts,
     durationCount,
-    sumMs: readCounter(counterField.sum(type)),
+    sumMs: readCounter(counterFieldNames.sum(type)),
   };
 }
 
@@ -88,8 +88,8 @@ export function formatCounters(tenants: readonly TenantCounters[]): string {
     );
     return formatMetricFamily(metric, "histogram", help, samples);
   };
-  const waitHelp = "Time spent waiting for locks, whether or not they were acquired.";
-  const holdHelp = "How long leases were held, by outcome.";
+  const waitHelpText = "Time spent waiting for locks, whether or not they were acquired.";
+  const holdHelpText = "How long leases were held, by outcome.";
   return (
     formatMetricFamily(
       eventsMetric,
@@ -97,8 +97,8 @@ export function formatCounters(tenants: readonly TenantCounters[]): string {
       "Lock events for requests made through this service.",
       totalSamples,
     ) +
-    formatHistogram("holdfast_lock_wait_seconds", waitHelp, ["acquired", "timed-out"]) +
-    formatHistogram("holdfast_lock_hold_seconds", holdHelp, ["released", "expired", "lost", "broken"])
+    formatHistogram("holdfast_lock_wait_seconds", waitHelpText, ["acquired", "timed-out"]) +
+    formatHistogram("holdfast_lock_hold_seconds", holdHelpText, ["released", "expired", "lost", "broken"])
   );
 }
 

@@ -1,14 +1,14 @@
 import { expect, onTestFinished, test, vi } from "vitest";
 import type { AuditEntry, HistoryBody, LockEventBody, OverviewBody } from "../../protocol/index.ts";
-import { fenceAt, type LockApp, lockApp, testService, WAIT_OPTIONS } from "../test-service.ts";
+import { createTestLockApp, fenceAt, type TestLockApp, testService, WAIT_OPTIONS } from "../test-service.ts";
 import { attemptHash } from "../tokens-and-hashes.ts";
 import type { EventInput } from "./record-events.ts";
 
 const service = testService();
-const history = async (app: LockApp, name: string): Promise<LockEventBody[]> =>
+const history = async (app: TestLockApp, name: string): Promise<LockEventBody[]> =>
   (await app.call<HistoryBody>("GET", `/v1/history?name=${name}`)).events;
-const types = async (app: LockApp, name: string) => (await history(app, name)).map(({ type }) => type);
-const expiredCount = async (app: LockApp) =>
+const types = async (app: TestLockApp, name: string) => (await history(app, name)).map(({ type }) => type);
+const expiredCount = async (app: TestLockApp) =>
   Number(
     /events_total\{tenant="",type="expired"\} (\d+)/.exec(await app.call<string>("GET", "/metrics"))?.[1],
   );
@@ -28,13 +28,13 @@ const over = (name: string, attempt: string, more: Partial<EventInput> = {}): Ev
   };
 };
 const recording =
-  (app: LockApp) =>
+  (app: TestLockApp) =>
   (...events: EventInput[]) =>
     app.record(events);
 
 test("a crashed holder's expiry is listed before the next acquire, and reaches the overview, metrics, and onEvent", async () => {
   const reported: string[] = [];
-  const app = lockApp({
+  const app = createTestLockApp({
     ...service.options(),
     onEvent: (event) => void (event.type === "lock" && reported.push(event.event.type)),
   });
@@ -60,7 +60,7 @@ test("a crashed holder's expiry is listed before the next acquire, and reaches t
 }, 60_000);
 
 test("an extended lease is not reported as expired", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   await app.acquire("long", { ttlMs: 600_000, attemptId: "of-the-long-one" });
   // Simulate an original expiration time that has already passed.
   await recording(app)(over("long", "of-the-long-one"));
@@ -69,7 +69,7 @@ test("an extended lease is not reported as expired", async () => {
 });
 
 test("a lease expiry is counted once even if the holder also reports it", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   const record = recording(app);
   await record(over("frozen", "of-the-frozen"));
   expect(await types(app, "frozen")).toEqual(["acquired", "expired"]);
@@ -82,7 +82,7 @@ test("a lease expiry is counted once even if the holder also reports it", async 
 test("concurrent checks record each lease expiry once, and skip released and force-released leases", async () => {
   vi.useFakeTimers({ toFake: ["Date"] });
   onTestFinished(() => void vi.useRealTimers());
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   await recording(app)(
     over("released", "a"),
     { type: "released", name: "released", attempt: "a" },
@@ -101,7 +101,7 @@ test("concurrent checks record each lease expiry once, and skip released and for
 });
 
 test("a released lease is not counted as expired, even if its events are read late or out of order", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   const record = recording(app);
   const released = (attempt: string): EventInput => ({ type: "released", name: `n-${attempt}`, attempt });
   const many = Array.from({ length: 1500 }, (_, i) => `${i}`);
@@ -120,7 +120,7 @@ test("a released lease is not counted as expired, even if its events are read la
 }, 60_000);
 
 test("a lease expiry that is detected late is dated at the time the next holder acquired the lock", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   const record = recording(app);
   const now = Date.now();
   await record(over("late", "a", { expiresAt: now + 600_000 }));
@@ -133,7 +133,7 @@ test("a lease expiry that is detected late is dated at the time the next holder 
 });
 
 test("an expiry is recorded for each crashed semaphore holder, but not for active holders", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   const lease = await app.acquire("pool", { kind: "semaphore", permits: 3, ttlMs: 600_000 });
   const permit = { kind: "semaphore", mode: "shared" } as const;
   await recording(app)(over("pool", "a", permit), over("pool", "b", permit));
@@ -146,10 +146,10 @@ test("an expiry is recorded for each crashed semaphore holder, but not for activ
 test("a semaphore with 150 holders records no expiry for extended leases, and records a force-release", async () => {
   const options = service.options();
   const attempts = Array.from({ length: 150 }, (_, i) => `attempt-${i}`);
-  const { acquire } = lockApp({ ...options, history: false });
+  const { acquire } = createTestLockApp({ ...options, history: false });
   const pool = { kind: "semaphore", permits: attempts.length, ttlMs: 600_000 };
   for (const attemptId of attempts) await acquire("pool", { ...pool, attemptId });
-  const app = lockApp(options);
+  const app = createTestLockApp(options);
   const permit = { kind: "semaphore", mode: "shared" } as const;
   await recording(app)(...attempts.slice(50, 140).map((attempt) => over("pool", attempt, permit)));
   expect(await expiredCount(app)).toBe(0);
@@ -159,7 +159,7 @@ test("a semaphore with 150 holders records no expiry for extended leases, and re
 });
 
 test("force-releasing or stealing a lock records a `broken` event only if the lock was held", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   const audited = async () =>
     (await app.call<{ entries: AuditEntry[] }>("GET", "/v1/audit")).entries.map(({ action }) => action);
   expect(await app.call("DELETE", "/v1/locks/free", { reason: "by mistake" })).toEqual({ broken: false });

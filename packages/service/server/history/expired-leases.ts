@@ -3,12 +3,12 @@ import { ignoreUnreadable } from "@holdfast/sdk/internal";
 import { MAX_HOLDERS, timeLimits } from "../instance/store-request-limits.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
 import { batchedLockStore } from "../instance/tenant-context.ts";
-import type { HoldsByHolder, LeaseHold } from "./held-leases.ts";
+import type { LeasesByHolder, TrackedLease } from "./held-leases.ts";
 import { withLocalRenewals, withStoredRenewal } from "./lease-renewals.ts";
 import type { NewEvent } from "./write-events.ts";
 
 /** Maximum number of locks checked for expired leases per step. */
-export const MAX_LOCKS_PER_STEP = 50;
+export const MAX_LOCKS_PER_BATCH = 50;
 /**
  * How long to wait before treating a lease as expired. A last-moment release is only recorded after its response is
  * sent, and even later if the database is slow.
@@ -21,37 +21,49 @@ export const EXPIRY_GRACE_MS = 3000;
  */
 export async function findExpiredLeases(
   context: TenantContext,
-  openHolds: ReadonlyMap<string, HoldsByHolder>,
+  openLeasesByLock: ReadonlyMap<string, LeasesByHolder>,
   expiredBefore: number,
 ) {
-  const isExpired = ({ expiresAt }: LeaseHold) => expiresAt <= expiredBefore;
+  const isExpired = ({ expiresAt }: TrackedLease) => expiresAt <= expiredBefore;
   const holds = new Map(
-    [...openHolds].map(([name, storedHolds]) => [name, withLocalRenewals(context, name, storedHolds)]),
+    [...openLeasesByLock].map(([name, storedLeases]) => [
+      name,
+      withLocalRenewals(context, name, storedLeases),
+    ]),
   );
   const overdueLocks = [...holds].filter(([, leases]) => [...leases.values()].some(isExpired));
   const expiredEvents: NewEvent[] = [];
   await Promise.all(
-    overdueLocks.slice(0, MAX_LOCKS_PER_STEP).map(async ([name, previousHolds]) => {
+    overdueLocks.slice(0, MAX_LOCKS_PER_BATCH).map(async ([name, previousLeases]) => {
       const expiryByHolder = await readCurrentExpiries(context, name).catch(ignoreUnreadable);
       // If a lock can't be read, stop tracking its leases so it doesn't block the checks of other locks.
       if (expiryByHolder === undefined) return void holds.set(name, new Map());
-      const remainingHolds = new Map<string, LeaseHold>();
-      const hasEnded = (hash: string, hold: LeaseHold) =>
-        !expiryByHolder.has(hash) && isExpired(hold) && expiryByHolder.size < MAX_HOLDERS;
-      const latestHolds = await Promise.all(
-        [...previousHolds].map(
-          async ([hash, hold]) =>
-            [hash, hasEnded(hash, hold) ? await withStoredRenewal(context, name, hash, hold) : hold] as const,
+      const remainingLeases = new Map<string, TrackedLease>();
+      const hasEnded = (hash: string, trackedLease: TrackedLease) =>
+        !expiryByHolder.has(hash) && isExpired(trackedLease) && expiryByHolder.size < MAX_HOLDERS;
+      const latestLeases = await Promise.all(
+        [...previousLeases].map(
+          async ([hash, trackedLease]) =>
+            [
+              hash,
+              hasEnded(hash, trackedLease)
+                ? await withStoredRenewal(context, name, hash, trackedLease)
+                : trackedLease,
+            ] as const,
         ),
       );
-      for (const [hash, hold] of latestHolds) {
-        if (hasEnded(hash, hold)) expiredEvents.push(expiredEvent(name, hash, hold));
-        else remainingHolds.set(hash, { ...hold, expiresAt: expiryByHolder.get(hash) ?? hold.expiresAt });
+      for (const [hash, trackedLease] of latestLeases) {
+        if (hasEnded(hash, trackedLease)) expiredEvents.push(toExpiredEvent(name, hash, trackedLease));
+        else
+          remainingLeases.set(hash, {
+            ...trackedLease,
+            expiresAt: expiryByHolder.get(hash) ?? trackedLease.expiresAt,
+          });
       }
-      holds.set(name, remainingHolds);
+      holds.set(name, remainingLeases);
     }),
   );
-  return { holds, expired: expiredEvents, hasMore: overdueLocks.length > MAX_LOCKS_PER_STEP };
+  return { holds, expired: expiredEvents, hasMore: overdueLocks.length > MAX_LOCKS_PER_BATCH };
 }
 
 async function readCurrentExpiries(context: TenantContext, name: string): Promise<Map<string, number>> {
@@ -61,8 +73,8 @@ async function readCurrentExpiries(context: TenantContext, name: string): Promis
   return new Map(holders.map(({ hash, expiry }) => [hash, Math.floor(expiry + clockOffsetMs)]));
 }
 
-function expiredEvent(name: string, holder: string, hold: LeaseHold): NewEvent {
-  const { ttlMs: _, overAt = Number.POSITIVE_INFINITY, ...lease } = hold;
+function toExpiredEvent(name: string, holder: string, trackedLease: TrackedLease): NewEvent {
+  const { ttlMs: _, overAt = Number.POSITIVE_INFINITY, ...lease } = trackedLease;
   const { fence, expiresAt } = lease;
   const at = Math.min(expiresAt, overAt);
   const heldMs = fence === undefined ? undefined : Math.max(0, at - Math.floor(fence / 1000));

@@ -7,7 +7,7 @@ import type { Principal } from "../options/options.ts";
 import { readLatestEvents } from "./latest-events.ts";
 import { findIndexedIds } from "./lock-name-index.ts";
 import { catchUpOnHistory } from "./process-events.ts";
-import { readPosition } from "./processing-checkpoint.ts";
+import { readCheckpoint } from "./processing-checkpoint.ts";
 import {
   createEventFilter,
   decodeEvents,
@@ -30,7 +30,7 @@ export const history: Handler<"history"> = async (c, { query: { since = 0, holde
   return c.json({ events: sortChronologically(foundEvents) });
 };
 
-interface EventSearch extends EventQuery {
+interface EventSearchCriteria extends EventQuery {
   readonly since: number;
   readonly limit: number;
   readonly events: number;
@@ -40,7 +40,7 @@ interface EventSearch extends EventQuery {
 async function findEvents(
   context: TenantContext,
   principal: Principal,
-  search: EventSearch,
+  search: EventSearchCriteria,
 ): Promise<LockEventBody[]> {
   const { since, limit, name } = search;
   const foundEvents = await searchHistory(context, principal, search);
@@ -59,13 +59,13 @@ const MAX_UNINDEXED_EVENTS = 2000;
 async function searchHistory(
   context: TenantContext,
   principal: Principal,
-  search: EventSearch,
+  search: EventSearchCriteria,
 ): Promise<LockEventBody[]> {
   const { since, limit, name, prefix = "", events } = search;
   const { db, keys } = context;
   const matchesFilter = createEventFilter(principal, search);
   const isUnfiltered = name === undefined && prefix === "" && principal.prefixes.includes("");
-  const { at: indexedUpToId, read } = isUnfiltered ? { at: "", read: 0 } : await readPosition(context);
+  const { at: indexedUpToId, read } = isUnfiltered ? { at: "", read: 0 } : await readCheckpoint(context);
   const foundEvents: LockEventBody[] = [];
   let readCount = 0;
   let oldestReadId = "";
@@ -79,9 +79,9 @@ async function searchHistory(
     if (foundEvents.length >= limit || page.isLastPage) return foundEvents.slice(0, limit);
     readCount += page.events.length;
     oldestReadId = page.from;
-    const isIndexed =
+    const areOlderEventsIndexed =
       !isUnfiltered && readCount >= MAX_UNINDEXED_EVENTS && !isIdAfter(oldestReadId, indexedUpToId);
-    if (isIndexed || !db.hasRequestBudget(1)) break;
+    if (areOlderEventsIndexed || !db.hasRequestBudget(1)) break;
   }
   const prefixes = principal.prefixes.flatMap((allowedPrefix) => intersectPrefixes(allowedPrefix, prefix));
   const names = (principal.names ?? []).filter((allowedName) => allowedName.startsWith(prefix));
@@ -107,10 +107,10 @@ async function eventsOfHolder(
   { db, keys }: TenantContext,
   principal: Principal,
   holder: string,
-  search: EventSearch,
+  search: EventSearchCriteria,
 ): Promise<LockEventBody[]> {
   const matchesFilter = createEventFilter(principal, search);
-  const isHolder = holderFilter(holder);
+  const matchesHolder = holderFilter(holder);
   const attemptHashes = new Set<string | undefined>();
   const events: LockEventBody[] = [];
   let searchedCount = 0;
@@ -120,7 +120,7 @@ async function eventsOfHolder(
       const { holder: hash, holderName, type, actor, actorLabel } = event;
       // A force release's actor isn't the holder.
       const actorNames = type === "broken" ? [] : [actor, actorLabel];
-      if (hash !== undefined && isHolder(hash, [holderName, ...actorNames])) attemptHashes.add(hash);
+      if (hash !== undefined && matchesHolder(hash, [holderName, ...actorNames])) attemptHashes.add(hash);
     }
     searchedCount += page.events.length;
     if (searchedCount >= MAX_SEARCHED_EVENTS || !db.hasRequestBudget(1)) break;

@@ -3,9 +3,9 @@ import { EVENT_TYPES } from "../../protocol/shared-types.ts";
 import type { Command } from "../instance/database-replies.ts";
 import { awaitReply, readStoredObject } from "../instance/database-replies.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
-import { legacyHoldFields } from "./legacy.ts";
+import { legacyLeaseFields } from "./legacy.ts";
 
-export interface LeaseHold {
+export interface TrackedLease {
   /** When the lease expires unless extended, by the service's clock. */
   readonly expiresAt: number;
   /** See legacy.ts. */
@@ -21,7 +21,7 @@ export interface LeaseHold {
 }
 
 /** Leases by attempt hash. */
-export type HoldsByHolder = ReadonlyMap<string, LeaseHold>;
+export type LeasesByHolder = ReadonlyMap<string, TrackedLease>;
 
 /**
  * The end of a lease. It can appear in the history before the lease's grant, if another request or instance records the
@@ -40,31 +40,31 @@ const END_EVENT_TYPES = /* @__PURE__ */ EVENT_TYPES.filter(
   (type) => !["queued", "acquired", "converted"].includes(type),
 );
 
-/** @param endByHolder - The latest lease end for each holder. Updated from these events. */
-export function applyEventsToHolds(
-  previousHolds: HoldsByHolder,
+/** @param leaseEndByHolder - The latest lease end for each holder. Updated from these events. */
+export function applyEventsToLeases(
+  previousLeases: LeasesByHolder,
   events: readonly LockEventBody[],
-  endByHolder: Map<string, Ended>,
-): Map<string, LeaseHold> {
-  const currentHolds = new Map(previousHolds);
+  leaseEndByHolder: Map<string, Ended>,
+): Map<string, TrackedLease> {
+  const currentLeases = new Map(previousLeases);
   /** Exclusive grants. */
   const exclusiveGrants: { fence: number; at: number }[] = [];
   for (const event of events) {
     const { type, holder, fence, expiresAt, at, actor, actorLabel, holderName, kind, mode } = event;
     if (holder === undefined) {
-      if (type === "broken") currentHolds.clear();
+      if (type === "broken") currentLeases.clear();
     } else if (END_EVENT_TYPES.includes(type))
-      endByHolder.set(holder, { holder, at, fence, wasOpen: currentHolds.delete(holder) });
+      leaseEndByHolder.set(holder, { holder, at, fence, wasOpen: currentLeases.delete(holder) });
     else if (type === "acquired") {
       if (mode === "exclusive" && fence !== undefined) exclusiveGrants.push({ fence, at });
       if (
         expiresAt === undefined ||
-        hasEnded(event, endByHolder.get(holder)) ||
-        currentHolds.size >= MAX_HOLDERS
+        hasEnded(event, leaseEndByHolder.get(holder)) ||
+        currentLeases.size >= MAX_HOLDERS
       )
         continue;
-      const legacyFields = legacyHoldFields(at, expiresAt);
-      currentHolds.set(holder, {
+      const legacyFields = legacyLeaseFields(at, expiresAt);
+      currentLeases.set(holder, {
         expiresAt,
         ...legacyFields,
         fence,
@@ -76,14 +76,17 @@ export function applyEventsToHolds(
       });
     }
   }
-  for (const [holder, hold] of currentHolds) {
+  for (const [holder, trackedLease] of currentLeases) {
     const laterGrantTimes = exclusiveGrants
-      .filter(({ fence }) => fence > (hold.fence ?? fence))
+      .filter(({ fence }) => fence > (trackedLease.fence ?? fence))
       .map(({ at }) => at);
     if (laterGrantTimes.length > 0)
-      currentHolds.set(holder, { ...hold, overAt: Math.min(...laterGrantTimes, hold.overAt ?? Infinity) });
+      currentLeases.set(holder, {
+        ...trackedLease,
+        overAt: Math.min(...laterGrantTimes, trackedLease.overAt ?? Infinity),
+      });
   }
-  return currentHolds;
+  return currentLeases;
 }
 
 /**
@@ -97,62 +100,62 @@ function hasEnded({ at, fence }: LockEventBody, leaseEnd: Ended | undefined): bo
 
 /** How late a grant can be recorded after its lease ends. */
 const MAX_GRANT_DELAY_MS = 60_000;
-const MAX_UNMATCHED_ENDS = 500;
+const MAX_UNMATCHED_LEASE_ENDS = 500;
 
 /**
  * Returns the leases that ended recently but whose `acquired` event hasn't been seen yet. That event may still be
  * recorded.
  */
-export function findUnmatchedEnds(endByHolder: ReadonlyMap<string, Ended>): Ended[] {
+export function findUnmatchedLeaseEnds(leaseEndByHolder: ReadonlyMap<string, Ended>): Ended[] {
   const now = Date.now();
-  return [...endByHolder.values()]
+  return [...leaseEndByHolder.values()]
     .filter(({ at, wasOpen }) => !wasOpen && now - at < MAX_GRANT_DELAY_MS)
-    .slice(-MAX_UNMATCHED_ENDS);
+    .slice(-MAX_UNMATCHED_LEASE_ENDS);
 }
 
 /**
  * Open leases are stored as JSON in a hash keyed by lock name. A sorted set orders the names by earliest expiration.
  */
 
-export async function readHolds(
+export async function readTrackedLeases(
   { db: { redis }, keys }: TenantContext,
   names: readonly string[],
-): Promise<Map<string, HoldsByHolder>> {
+): Promise<Map<string, LeasesByHolder>> {
   if (names.length === 0) return new Map();
-  const encodedHolds = (await awaitReply(redis.hmget(keys.holds, ...names))) as unknown as (string | null)[];
-  return new Map(names.map((name, i) => [name, decodeHolds(encodedHolds[i])]));
+  const encodedLeases = (await awaitReply(redis.hmget(keys.holds, ...names))) as unknown as (string | null)[];
+  return new Map(names.map((name, i) => [name, decodeLeases(encodedLeases[i])]));
 }
 
-export function holdUpdateCommands(
+export function leaseUpdateCommands(
   { keys }: TenantContext,
-  holdsBefore: ReadonlyMap<string, HoldsByHolder>,
-  holdsAfter: ReadonlyMap<string, HoldsByHolder>,
+  leasesBefore: ReadonlyMap<string, LeasesByHolder>,
+  leasesAfter: ReadonlyMap<string, LeasesByHolder>,
   keepMs: number,
 ): Command[] {
-  const changedLocks = [...holdsAfter].filter(
-    ([name, holds]) => encodeHolds(holds) !== encodeHolds(holdsBefore.get(name) ?? new Map()),
+  const changedLocks = [...leasesAfter].filter(
+    ([name, leases]) => encodeLeases(leases) !== encodeLeases(leasesBefore.get(name) ?? new Map()),
   );
-  const freedNames = changedLocks.filter(([, holds]) => holds.size === 0).map(([name]) => name);
-  const heldLocks = changedLocks.filter(([, holds]) => holds.size > 0);
-  const earliestExpiry = (holds: HoldsByHolder) =>
-    Math.min(...[...holds.values()].map(({ expiresAt }) => expiresAt));
+  const freedNames = changedLocks.filter(([, leases]) => leases.size === 0).map(([name]) => name);
+  const heldLocks = changedLocks.filter(([, leases]) => leases.size > 0);
+  const earliestExpiry = (leases: LeasesByHolder) =>
+    Math.min(...[...leases.values()].map(({ expiresAt }) => expiresAt));
   const commands: Command[] = [
     ["HDEL", keys.holds, ...freedNames],
     ["ZREM", keys.due, ...freedNames],
-    ["HSET", keys.holds, ...heldLocks.flatMap(([name, holds]) => [name, encodeHolds(holds)])],
-    ["ZADD", keys.due, ...heldLocks.flatMap(([name, holds]) => [earliestExpiry(holds), name])],
+    ["HSET", keys.holds, ...heldLocks.flatMap(([name, leases]) => [name, encodeLeases(leases)])],
+    ["ZADD", keys.due, ...heldLocks.flatMap(([name, leases]) => [earliestExpiry(leases), name])],
   ];
   const writeCommands = commands.filter((command) => command.length > 2);
   const ttlCommands = [keys.holds, keys.due].map((key) => ["PEXPIRE", key, keepMs]);
   return writeCommands.length === 0 ? [] : [...writeCommands, ...ttlCommands];
 }
 
-function encodeHolds(holds: HoldsByHolder): string {
-  return JSON.stringify({ holds: Object.fromEntries(holds) });
+function encodeLeases(leases: LeasesByHolder): string {
+  return JSON.stringify({ holds: Object.fromEntries(leases) });
 }
 
-function decodeHolds(text: string | null | undefined): HoldsByHolder {
-  const { holds = {} } = readStoredObject<{ holds?: Record<string, LeaseHold> }>(text) ?? {};
+function decodeLeases(text: string | null | undefined): LeasesByHolder {
+  const { holds = {} } = readStoredObject<{ holds?: Record<string, TrackedLease> }>(text) ?? {};
   return new Map(Object.entries(holds));
 }
 
@@ -163,9 +166,11 @@ export type FindActor = (name: string, hash: string) => string | undefined;
 export async function readActors(context: TenantContext, names: readonly string[]): Promise<FindActor> {
   if (names.length === 0 || !context.service.options.hasHistory) return () => undefined;
   // If the read fails, holders are still shown by hash.
-  const holds = await readHolds(context, [...new Set(names)]).catch(() => new Map<string, HoldsByHolder>());
+  const leasesByLock = await readTrackedLeases(context, [...new Set(names)]).catch(
+    () => new Map<string, LeasesByHolder>(),
+  );
   return (name, hash) => {
-    const hold = holds.get(name)?.get(hash);
-    return hold?.actorLabel ?? hold?.actor;
+    const trackedLease = leasesByLock.get(name)?.get(hash);
+    return trackedLease?.actorLabel ?? trackedLease?.actor;
   };
 }

@@ -1,7 +1,13 @@
 import { describe, expect, test, vi } from "vitest";
 import type { HistoryBody, LockEventBody, LockPageBody, OverviewBody } from "../../protocol/index.ts";
 import type { ServiceEvent } from "../options/service-events.ts";
-import { createReaderHeaders, fenceAt, type LockApp, lockApp, testService } from "../test-service.ts";
+import {
+  createReaderHeaders,
+  createTestLockApp,
+  fenceAt,
+  type TestLockApp,
+  testService,
+} from "../test-service.ts";
 import { attemptHash } from "../tokens-and-hashes.ts";
 import { holderFilter } from "./find-events.ts";
 import { readActors } from "./held-leases.ts";
@@ -9,12 +15,12 @@ import type { EventInput } from "./record-events.ts";
 
 const service = testService();
 
-const history = async (app: LockApp, query = "", headers = {}) =>
+const history = async (app: TestLockApp, query = "", headers = {}) =>
   (await app.call<HistoryBody>("GET", `/v1/history${query}`, undefined, headers)).events;
 
 describe("lock event recording", () => {
   test("stores events in order with actors and durations, and hashes attempt IDs", async () => {
-    const app = lockApp(service.options());
+    const app = createTestLockApp(service.options());
     const now = Date.now();
     await app.record([
       { type: "queued", name: "a", attempt: "attempt-of-a", kind: "mutex" },
@@ -42,14 +48,14 @@ describe("lock event recording", () => {
   });
 
   test("records no second event if a repeated acquire returns the existing lease", async () => {
-    const app = lockApp(service.options());
+    const app = createTestLockApp(service.options());
     await app.record([{ type: "acquired", name: "a", fence: fenceAt(Date.now() - 10_000) }]);
     await app.record([{ type: "acquired", name: "a", fence: fenceAt(Date.now()), waitedMs: 0 }]);
     expect(await history(app)).toHaveLength(1);
   });
 
   test("computes heldMs from an expired lease's expiresAt, and omits it for a bogus fencing token", async () => {
-    const app = lockApp(service.options());
+    const app = createTestLockApp(service.options());
     const now = Date.now();
     await app.record([
       { type: "expired", name: "a", fence: fenceAt(now - 5000), expiresAt: now - 2000 },
@@ -63,7 +69,7 @@ describe("lock event recording", () => {
 
   test("writes each batch in one request, and limits the history by event count and age", async () => {
     const options = { ...service.options(), history: { events: 100, keepMs: 60_000 } };
-    const app = lockApp(options);
+    const app = createTestLockApp(options);
     await service.gateway.meter.reset();
     for (let i = 0; i < 40; i++)
       await app.record(
@@ -84,7 +90,7 @@ describe("lock event recording", () => {
 
   test("sends events to onEvent without storing them if history is false", async () => {
     const reported: ServiceEvent[] = [];
-    const app = lockApp({
+    const app = createTestLockApp({
       ...service.options(),
       history: false,
       onEvent: (event) => void reported.push(event),
@@ -98,7 +104,7 @@ describe("lock event recording", () => {
 
   test("does not throw if the database or onEvent fails, and still passes events to onEvent", async () => {
     const reported: ServiceEvent[] = [];
-    const app = lockApp({
+    const app = createTestLockApp({
       ...service.options(),
       onEvent(event) {
         reported.push(event);
@@ -118,7 +124,7 @@ describe("lock event recording", () => {
 
 describe("GET /v1/history", () => {
   test("returns the latest matching events that the API key is allowed to read", async () => {
-    const app = lockApp(service.options());
+    const app = createTestLockApp(service.options());
     const names = ["orders/1", "orders/2", "invoices/1", "orders/1", "secret/1"];
     for (const name of names) await app.record([{ type: "queued", name }]);
     const seen = async (query: string, headers = {}) =>
@@ -136,7 +142,7 @@ describe("GET /v1/history", () => {
   });
 
   test("finds an old event among many newer ones, without duplicates if the API key's prefixes overlap", async () => {
-    const app = lockApp(service.options());
+    const app = createTestLockApp(service.options());
     await app.record([{ type: "queued", name: "rare" }]);
     for (let i = 0; i < 5; i++)
       await app.record(Array.from({ length: 500 }, () => ({ type: "queued" as const, name: "common" })));
@@ -147,7 +153,7 @@ describe("GET /v1/history", () => {
 
 describe("GET /v1/overview", () => {
   test("returns acquisitions, contention, lost leases, and wait times per minute", async () => {
-    const app = lockApp(service.options());
+    const app = createTestLockApp(service.options());
     const grant = (waitedMs: number) => ({
       type: "acquired" as const,
       name: "a",
@@ -175,7 +181,7 @@ describe("GET /v1/overview", () => {
   });
 
   test("returns complete: false if the history does not cover the requested period", async () => {
-    const app = lockApp({ ...service.options(), history: { events: 100, keepMs: 600_000 } });
+    const app = createTestLockApp({ ...service.options(), history: { events: 100, keepMs: 600_000 } });
     expect(await app.call<OverviewBody>("GET", "/v1/overview?minutes=11")).toMatchObject({ complete: false });
     expect(await app.call<OverviewBody>("GET", "/v1/overview?minutes=10")).toMatchObject({ complete: true });
     const many: Pick<LockEventBody, "type" | "name">[] = Array.from({ length: 150 }, () => ({
@@ -189,7 +195,7 @@ describe("GET /v1/overview", () => {
 
 test("a rarely used lock keeps its latest events after busy locks fill the shared history", async () => {
   const options = { ...service.options(), history: { events: 100 } };
-  const app = lockApp(options);
+  const app = createTestLockApp(options);
   const used = (name: string, attempt: string): EventInput[] => [
     { type: "acquired", name, attempt, fence: fenceAt(Date.now()), waitedMs: 0 },
     { type: "released", name, attempt },
@@ -212,7 +218,7 @@ test("a rarely used lock keeps its latest events after busy locks fill the share
 const MANY = 60;
 
 test("events from concurrent requests are written in batches, and none are lost", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   await app.acquire("first", {});
   service.gateway.faults.latency({ requestMs: 25, replyMs: 25 });
   const before = await service.gateway.meter.read();
@@ -227,7 +233,7 @@ test("events from concurrent requests are written in batches, and none are lost"
 });
 
 test("the holder filter finds a holder's past events and current locks", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   const use = async (name: string, host: string) => {
     const { owner, fence } = await app.acquire(name, { metadata: { host, pid: 1 } });
     await app.call("POST", `/v1/locks/${name}/release`, { owner, fence });
@@ -256,7 +262,7 @@ test("holderFilter matches whole words and treats regex characters literally", (
 });
 
 test("readActors finds who acquired a lease by the hash of its attempt ID", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   const lease = { fence: fenceAt(Date.now()), expiresAt: Date.now() + 30_000 };
   await app.record([{ type: "acquired", name: "a", attempt: "attempt-1", waitedMs: 1, ...lease }]);
   await app.call("GET", "/v1/history");

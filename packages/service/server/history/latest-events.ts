@@ -19,7 +19,7 @@ export async function storeLatestEvents(
   const { service, db, keys } = context;
   const { events: maxNames, keepMs } = service.options.history;
   const eventsByName = [...groupBy(events, ({ name }) => name)];
-  const writes = chunk(eventsByName, NAMES_PER_BATCH).map(async (batch) => {
+  const pendingWrites = chunk(eventsByName, NAMES_PER_BATCH).map(async (batch) => {
     const names = batch.map(([name]) => name);
     const storedEvents = await readEvents(context, names);
     const hashEntries = batch.map(([name, newEvents], n) => [
@@ -40,7 +40,7 @@ export async function storeLatestEvents(
     const deletePipeline = db.redis.pipeline().hdel(keys.latest, ...evictedNames);
     await awaitReply(deletePipeline.zrem(keys.names, ...evictedNames).exec());
   });
-  await Promise.all(writes);
+  await Promise.all(pendingWrites);
 }
 
 export async function readLatestEvents(context: TenantContext, name: string): Promise<LockEventBody[]> {

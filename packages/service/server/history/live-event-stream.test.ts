@@ -6,9 +6,9 @@ import { getService } from "../instance/service-state.ts";
 import type { ServiceEvent } from "../options/service-events.ts";
 import {
   createReaderHeaders,
-  type LockApp,
-  lockApp,
+  createTestLockApp,
   OPERATOR_REQUEST_INIT,
+  type TestLockApp,
   type TestOptions,
   testService,
   WAIT_OPTIONS,
@@ -44,7 +44,7 @@ function listener(body: ReadableStream<Uint8Array>) {
   };
 }
 
-async function listen({ app }: LockApp, query = "", headers: Record<string, string> = {}) {
+async function listen({ app }: TestLockApp, query = "", headers: Record<string, string> = {}) {
   const request = { headers: { ...OPERATOR_REQUEST_INIT.headers, ...headers } };
   const answer = await app.request(`/v1/events${query}`, request);
   expect(answer.status).toBe(200);
@@ -59,7 +59,7 @@ const subscribers = async ({ namespace }: TestOptions) =>
 
 test("GET /v1/events streams only events recorded after the client connects, in order and with IDs", async () => {
   const options = service.options();
-  const app = lockApp(options);
+  const app = createTestLockApp(options);
   await app.record([queued("before")]);
   const client = await listen(app);
   await app.record([queued("a"), queued("b")]);
@@ -73,7 +73,7 @@ test("GET /v1/events streams only events recorded after the client connects, in 
 
 test("the event stream resumes after Last-Event-ID without gaps or duplicates while new events arrive", async () => {
   const options = service.options();
-  const app = lockApp(options);
+  const app = createTestLockApp(options);
   const writing = (async () => {
     for (let i = 0; i < 60; i++) await app.record([queued(`n${i}`)]);
   })();
@@ -97,7 +97,7 @@ test("the event stream resumes after Last-Event-ID without gaps or duplicates wh
 });
 
 test("the event stream sends a `gap` event if the history does not go back to Last-Event-ID", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   await app.record([queued("a")]);
   const client = await listen(app, "", { "last-event-id": "1-0" });
   await vi.waitFor(
@@ -110,7 +110,7 @@ test("the event stream sends a `gap` event if the history does not go back to La
 });
 
 test("the event stream sends only matching events that the API key is allowed to read", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   const one = await listen(app, "?name=orders/1");
   const many = await listen(app, "?prefix=orders/");
   const limited = await listen(app, "", await createReaderHeaders(app, "invoices/"));
@@ -127,7 +127,7 @@ test("the event stream sends only matching events that the API key is allowed to
 });
 
 test("GET /v1/events closes if the database subscription drops, and returns 503 if subscribing fails", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   const client = await listen(app);
   service.gateway.faults.inject({ action: "cut-stream" });
   await client.ended;
@@ -175,7 +175,7 @@ test("the event stream closes after maxReads with an ID to resume from, even if 
 test("the event stream closes and reports to onEvent if reading the history fails", async () => {
   const reported: string[] = [];
   const onEvent = (event: ServiceEvent) => void (event.type === "trouble" && reported.push(event.during));
-  const app = lockApp({ ...service.options(), onEvent });
+  const app = createTestLockApp({ ...service.options(), onEvent });
   const client = await listen(app);
   const broken = { action: "status", status: 500, when: isRead } as const;
   service.gateway.faults.inject(broken);
@@ -208,7 +208,7 @@ test("the event stream polls the history with each keep-alive, and closes when t
 
 test("the event stream stops buffering for a client that does not read, and disconnects it after unreadMs", async () => {
   const options = service.options();
-  const app = lockApp(options);
+  const app = createTestLockApp(options);
   const body = await followed(options, { minReadIntervalMs: 1, unreadMs: 300 });
   await service.gateway.meter.reset();
   for (let i = 0; i < 20; i++) await app.record(Array.from({ length: 100 }, (_, n) => queued(`${i}-${n}`)));
@@ -227,7 +227,7 @@ test("the event stream closes after lifetimeMs", async () => {
 });
 
 async function commandsFor(many: number): Promise<number> {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   await service.gateway.meter.reset();
   const clients = await Promise.all(Array.from({ length: many }, () => listen(app)));
   const names = Array.from({ length: 10 }, (_, i) => `n${i}`);
@@ -248,7 +248,7 @@ test("500 event stream clients use about as many database commands as one", asyn
 }, 60_000);
 
 test("if the client holding the shared subscription leaves, another takes over and no event is missed", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   const [first, second, third] = [await listen(app), await listen(app), await listen(app)];
   await app.record([queued("a")]);
   await vi.waitFor(() => expect(second.names()).toEqual(["a"]), WAIT_OPTIONS);

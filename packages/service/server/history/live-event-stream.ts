@@ -13,14 +13,14 @@ import { createEventFilter, mayBeTrimmedAfter } from "./read-stream-entries.ts";
 import { joinFeed } from "./shared-event-feed.ts";
 
 /** Free-plan Workers can send only 50 subrequests. The stream ends before that, and the client resumes it. */
-const MAX_WORKER_READS = 36;
+const MAX_READS_ON_WORKERS = 36;
 
 export const streamEvents: Handler<"events"> = async (c, { query }) => {
   const after = c.req.header("last-event-id") || undefined;
   if (after !== undefined && !/^\d{1,19}-\d{1,19}$/.test(after))
     throw validationProblem([{ field: "Last-Event-ID", detail: "must be an event ID." }]);
   const { service, keys, tenant, onEvent, db } = tenantContext(c);
-  const maxReads = getRuntimeKey() === "workerd" ? MAX_WORKER_READS : undefined;
+  const maxReads = getRuntimeKey() === "workerd" ? MAX_READS_ON_WORKERS : undefined;
   db.reserveRequests(maxReads ?? 0);
   const stream = await followHistory({
     service,
@@ -46,7 +46,7 @@ export const streamEvents: Handler<"events"> = async (c, { query }) => {
   });
 };
 
-export interface FollowOptions {
+export interface FollowHistoryOptions {
   readonly service: Service;
   readonly key: string;
   readonly wanted: (event: LockEventBody) => boolean;
@@ -88,7 +88,7 @@ const SUBSCRIBE_POLL_MS = 25;
  * New events are only read once the client has consumed the previous ones, so slow clients don't use extra memory. A
  * client that stops reading is eventually disconnected.
  */
-export async function followHistory(options: FollowOptions): Promise<ReadableStream<Uint8Array>> {
+export async function followHistory(options: FollowHistoryOptions): Promise<ReadableStream<Uint8Array>> {
   const {
     service,
     key,
@@ -113,14 +113,17 @@ export async function followHistory(options: FollowOptions): Promise<ReadableStr
         ? sleepUnlessAborted(SUBSCRIBE_POLL_MS, stopSignal)
         : feed.listen(wake, stopSignal, endStream));
     const startId = after ?? feed.lastId ?? "0-0";
-    const hasGap =
+    const mayHaveMissedEvents =
       after !== undefined && !feed.covers(after) && (await mayBeTrimmedAfter(service, key, after));
-    const chunks = chunksAfter(startId, `retry: 1000\n\n${hasGap ? "event: gap\ndata: {}\n\n" : ""}`);
+    const chunks = chunksAfter(
+      startId,
+      `retry: 1000\n\n${mayHaveMissedEvents ? "event: gap\ndata: {}\n\n" : ""}`,
+    );
     const encoder = new TextEncoder();
-    let unreadTimer: ReturnType<typeof setTimeout> | undefined;
+    let stalledClientTimer: ReturnType<typeof setTimeout> | undefined;
     return new ReadableStream({
       async pull(controller) {
-        clearTimeout(unreadTimer);
+        clearTimeout(stalledClientTimer);
         // Close the stream normally on a database failure, since clients reconnect.
         const { value } = await chunks.next().catch((error: unknown) => {
           onDatabaseError?.(error);
@@ -128,14 +131,14 @@ export async function followHistory(options: FollowOptions): Promise<ReadableStr
         });
         if (value !== undefined) {
           controller.enqueue(encoder.encode(value));
-          unreadTimer = setTimeout(endStream, unreadMs);
+          stalledClientTimer = setTimeout(endStream, unreadMs);
         } else {
           endStream();
           controller.close();
         }
       },
       cancel() {
-        clearTimeout(unreadTimer);
+        clearTimeout(stalledClientTimer);
         endStream();
       },
     });
@@ -144,9 +147,9 @@ export async function followHistory(options: FollowOptions): Promise<ReadableStr
     throw error;
   }
 
-  async function* chunksAfter(id: string, preface: string): AsyncGenerator<string> {
+  async function* chunksAfter(id: string, firstChunk: string): AsyncGenerator<string> {
     const endsAt = performance.now() + lifetimeMs;
-    yield preface;
+    yield firstChunk;
     let lastId = id;
     let lastSentAt = performance.now();
     let readCount = 0;

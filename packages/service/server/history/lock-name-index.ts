@@ -9,30 +9,32 @@ import type { TenantContext } from "../instance/tenant-context.ts";
  * history. Starting a new set deletes the oldest, just as the history drops its oldest events.
  */
 
-const SET_COUNT = 10;
-const MIN_EVENTS_PER_SET = 1000;
+const INDEX_SEGMENT_COUNT = 10;
+const MIN_EVENTS_PER_SEGMENT = 1000;
 /** The highest code point. Names with a given prefix sort between `prefix` and `prefix + MAX_CODE_POINT`. */
 const MAX_CODE_POINT = "\u{10ffff}";
 
 /** @param processedCount - How many history events were processed before `events`. */
-export function indexCommands(
+export function indexUpdateCommands(
   { keys }: TenantContext,
   events: readonly LockEventBody[],
   processedCount: number,
   { events: maxEvents, keepMs }: { readonly events: number; readonly keepMs: number },
 ): Command[] {
   if (events.length === 0) return [];
-  const setNumber = toSetNumber(processedCount, maxEvents);
-  const key = `${keys.index}:${setNumber}`;
+  const segmentNumber = toSegmentNumber(processedCount, maxEvents);
+  const key = `${keys.index}:${segmentNumber}`;
   return [
     ["ZADD", key, ...events.flatMap(({ name, id }) => [0, `${encodeName(name)} ${padId(id)}`])],
     ["PEXPIRE", key, keepMs],
-    ["DEL", `${keys.index}:${setNumber - SET_COUNT}`],
+    ["DEL", `${keys.index}:${segmentNumber - INDEX_SEGMENT_COUNT}`],
   ];
 }
 
-function toSetNumber(processedCount: number, maxEvents: number): number {
-  return Math.floor(processedCount / Math.max(MIN_EVENTS_PER_SET, Math.ceil(maxEvents / (SET_COUNT - 2))));
+function toSegmentNumber(processedCount: number, maxEvents: number): number {
+  return Math.floor(
+    processedCount / Math.max(MIN_EVENTS_PER_SEGMENT, Math.ceil(maxEvents / (INDEX_SEGMENT_COUNT - 2))),
+  );
 }
 
 export interface IndexQuery {
@@ -55,11 +57,15 @@ export async function findIndexedIds(
       .map((prefix) => [`[${prefix}`, `(${prefix}${MAX_CODE_POINT}`, MAX_MATCHES_PER_PREFIX] as const),
   ];
   if (ranges.length === 0) return [];
-  const lastSetNumber = toSetNumber(read, maxEvents);
+  const lastSegmentNumber = toSegmentNumber(read, maxEvents);
   const pipeline = redis.pipeline();
-  for (let setNumber = lastSetNumber; setNumber > lastSetNumber - SET_COUNT && setNumber >= 0; setNumber--)
+  for (
+    let segmentNumber = lastSegmentNumber;
+    segmentNumber > lastSegmentNumber - INDEX_SEGMENT_COUNT && segmentNumber >= 0;
+    segmentNumber--
+  )
     for (const [rangeStart, rangeEnd, count] of ranges)
-      pipeline.zrange(`${keys.index}:${setNumber}`, rangeEnd, rangeStart, {
+      pipeline.zrange(`${keys.index}:${segmentNumber}`, rangeEnd, rangeStart, {
         byLex: true,
         rev: true,
         offset: 0,

@@ -19,7 +19,7 @@ export interface MinuteStats {
 
 const EMPTY_STATS: MinuteStats = { grants: 0, contended: 0, losses: 0, waits: [] };
 /** Beyond this many distinct wait times, the two closest are merged. */
-const MAX_DISTINCT_WAITS = 32;
+const MAX_DISTINCT_WAIT_TIMES = 32;
 
 export function statsByMinute(events: readonly LockEventBody[]): Map<number, MinuteStats> {
   const eventsByMinute = groupBy(events, ({ at }) => Math.floor(at / MINUTE_MS) * MINUTE_MS);
@@ -51,15 +51,15 @@ function addStats(a: MinuteStats = EMPTY_STATS, b: MinuteStats = EMPTY_STATS): M
 }
 
 function mergeWaits(waits: MinuteStats["waits"]): MinuteStats["waits"] {
-  const countByMs = new Map<number, number>();
-  for (const [ms, count] of waits) countByMs.set(ms, (countByMs.get(ms) ?? 0) + count);
-  const sortedWaits = [...countByMs].sort(([a], [b]) => a - b);
-  while (sortedWaits.length > MAX_DISTINCT_WAITS) {
+  const countByWaitMs = new Map<number, number>();
+  for (const [ms, count] of waits) countByWaitMs.set(ms, (countByWaitMs.get(ms) ?? 0) + count);
+  const sortedWaits = [...countByWaitMs].sort(([a], [b]) => a - b);
+  while (sortedWaits.length > MAX_DISTINCT_WAIT_TIMES) {
     const gapRatios = sortedWaits.slice(1).map(([ms], i) => (ms + 1) / ((sortedWaits[i]?.[0] ?? 0) + 1));
     const closestIndex = gapRatios.indexOf(Math.min(...gapRatios));
-    const [[, shorterCount] = [0, 0]] = sortedWaits.splice(closestIndex, 1);
+    const [[, shorterWaitCount] = [0, 0]] = sortedWaits.splice(closestIndex, 1);
     const longerWait = sortedWaits[closestIndex];
-    if (longerWait) longerWait[1] += shorterCount;
+    if (longerWait) longerWait[1] += shorterWaitCount;
   }
   return sortedWaits;
 }
@@ -94,13 +94,13 @@ const STATS_TTL_MS = 2 * DAY_MS;
 
 export async function readMinuteStats(
   { db: { redis }, keys }: TenantContext,
-  minuteStarts: readonly number[],
+  minuteStartTimes: readonly number[],
 ): Promise<Map<number, MinuteStats>> {
-  if (minuteStarts.length === 0) return new Map();
-  const minutesByDay = groupBy(minuteStarts, toDay);
+  if (minuteStartTimes.length === 0) return new Map();
+  const minutesByDay = groupBy(minuteStartTimes, toEpochDay);
   const pipeline = redis.pipeline();
-  for (const [day, dayMinutes] of minutesByDay)
-    pipeline.hmget(`${keys.minutes}:${day}`, ...dayMinutes.map(String));
+  for (const [day, minutesInDay] of minutesByDay)
+    pipeline.hmget(`${keys.minutes}:${day}`, ...minutesInDay.map(String));
   const encodedStats = (await awaitReply(pipeline.exec<(string | null)[][]>())).flat();
   return new Map(
     [...minutesByDay.values()].flat().flatMap((at, i) => {
@@ -118,12 +118,12 @@ export async function minuteStatsCommands(
   const newStats = new Map([...statsByMinute(events)].filter(([at]) => at > cutoffAt));
   const storedStats = await readMinuteStats(context, [...newStats.keys()]);
   const serializeMinute = (at: number) => JSON.stringify(addStats(storedStats.get(at), newStats.get(at)));
-  return [...groupBy([...newStats.keys()], toDay)].flatMap(([day, dayMinutes]) => [
-    ["HSET", `${context.keys.minutes}:${day}`, ...dayMinutes.flatMap((at) => [at, serializeMinute(at)])],
+  return [...groupBy([...newStats.keys()], toEpochDay)].flatMap(([day, minutesInDay]) => [
+    ["HSET", `${context.keys.minutes}:${day}`, ...minutesInDay.flatMap((at) => [at, serializeMinute(at)])],
     ["PEXPIRE", `${context.keys.minutes}:${day}`, STATS_TTL_MS],
   ]);
 }
 
-function toDay(at: number): number {
+function toEpochDay(at: number): number {
   return Math.floor(at / DAY_MS);
 }

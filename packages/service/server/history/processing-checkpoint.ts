@@ -13,12 +13,12 @@ import type { Ended } from "./held-leases.ts";
  *       2    the commands, as JSON
  * reply 1 if stored, or 0 if another instance got there first
  */
-const STORE_STEP_SCRIPT = `
+const SAVE_CHECKPOINT_SCRIPT = `
 if (redis.call('HGET', KEYS[1], 'at') or '0-0') ~= ARGV[1] then return 0 end
 for _, command in ipairs(cjson.decode(ARGV[2])) do redis.call(unpack(command)) end
 return 1`;
 
-export interface HistoryPosition {
+export interface HistoryCheckpoint {
   readonly at: string;
   /** Events before this time were dropped unprocessed; 0 if there were none. */
   readonly since: number;
@@ -29,13 +29,15 @@ export interface HistoryPosition {
   readonly early: readonly Ended[];
 }
 
-export async function readPosition({ db: { redis }, keys }: TenantContext): Promise<HistoryPosition> {
-  return parsePosition(await awaitReply(redis.hmget(keys.reader, ...POSITION_FIELDS) as Promise<unknown>));
+export async function readCheckpoint({ db: { redis }, keys }: TenantContext): Promise<HistoryCheckpoint> {
+  return parseCheckpoint(
+    await awaitReply(redis.hmget(keys.reader, ...CHECKPOINT_FIELDS) as Promise<unknown>),
+  );
 }
 
-const POSITION_FIELDS = ["at", "since", "read", "first", "early"] as const;
+const CHECKPOINT_FIELDS = ["at", "since", "read", "first", "early"] as const;
 
-function parsePosition(reply: unknown): HistoryPosition {
+function parseCheckpoint(reply: unknown): HistoryCheckpoint {
   const [at, since, read, first, early] = reply as (string | null)[];
   return {
     at: at ?? "0-0",
@@ -50,32 +52,32 @@ function parsePosition(reply: unknown): HistoryPosition {
  * Returns the history position, the locks that have a lease expiring at or before the time `expiredBefore`, and the
  * earliest expiration among the other locks.
  */
-export async function readPositionAndDueLocks(
+export async function readCheckpointAndDueLocks(
   { db: { redis }, keys }: TenantContext,
   expiredBefore: number,
   maxLocks: number,
 ) {
   const pipeline = redis.pipeline();
-  pipeline.hmget(keys.reader, ...POSITION_FIELDS);
+  pipeline.hmget(keys.reader, ...CHECKPOINT_FIELDS);
   pipeline.zrange(keys.due, 0, maxLocks - 1, { withScores: true });
-  const [position, namesAndScores] = await awaitReply(pipeline.exec<[unknown, string[]]>());
+  const [checkpointReply, namesAndScores] = await awaitReply(pipeline.exec<[unknown, string[]]>());
   const expiries = chunk(namesAndScores, 2).map(([name, at]) => ({ name: String(name), at: Number(at) }));
   return {
-    position: parsePosition(position),
+    position: parseCheckpoint(checkpointReply),
     due: expiries.filter(({ at }) => at <= expiredBefore).map(({ name }) => name),
     nextDueAt: expiries.find(({ at }) => at > expiredBefore)?.at ?? Number.POSITIVE_INFINITY,
   };
 }
 
 /** Returns false if another instance got there first; the caller must then discard the step's results. */
-export async function storeStep(
+export async function saveCheckpoint(
   { db: { redis }, keys }: TenantContext,
-  startPosition: HistoryPosition,
-  nextPosition: HistoryPosition,
+  startCheckpoint: HistoryCheckpoint,
+  nextCheckpoint: HistoryCheckpoint,
   keepMs: number,
   resultCommands: readonly Command[],
 ): Promise<boolean> {
-  const { firstAt: first, early, ...otherFields } = nextPosition;
+  const { firstAt: first, early, ...otherFields } = nextCheckpoint;
   const fields = { ...otherFields, first, early: JSON.stringify(early) };
   const commands: Command[] = [
     ...resultCommands,
@@ -83,8 +85,8 @@ export async function storeStep(
     ["PEXPIRE", keys.reader, keepMs],
   ];
   const scriptKeys = [...new Set([keys.reader, ...commands.map(([, key]) => String(key))])];
-  const args = [startPosition.at, JSON.stringify(commands.map((command) => command.map(String)))];
-  return Number(await awaitReply(redis.eval(STORE_STEP_SCRIPT, scriptKeys, args))) === 1;
+  const args = [startCheckpoint.at, JSON.stringify(commands.map((command) => command.map(String)))];
+  return Number(await awaitReply(redis.eval(SAVE_CHECKPOINT_SCRIPT, scriptKeys, args))) === 1;
 }
 
 /** Returns when the first open lease expires, unless it's extended. */

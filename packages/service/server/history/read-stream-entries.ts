@@ -17,7 +17,7 @@ async function readEntries(pendingReply: Promise<unknown>): Promise<StreamEntrie
 }
 
 /** Returns the events after an ID, oldest first. `full` means there may be more. */
-export async function eventsAfter(
+export async function readEventsAfter(
   { redis }: Database,
   key: string,
   id: string,
@@ -31,7 +31,7 @@ export async function eventsAfter(
   };
 }
 
-export async function latestId({ redis }: Database, key: string): Promise<string> {
+export async function readLatestEventId({ redis }: Database, key: string): Promise<string> {
   const [latestEntry] = await readEntries(redis.xrevrange(key, "+", "-", 1));
   return latestEntry?.[0] ?? "0-0";
 }

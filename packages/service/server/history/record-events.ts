@@ -16,20 +16,20 @@ export interface EventInput extends Omit<NewEvent, "at" | "actor" | "actorLabel"
  */
 const MAX_CLOCK_SKEW_MS = 1000;
 /** A longer hold means the caller sent a made-up fencing token. */
-const MAX_HOLD_MS = 30 * 86_400_000;
+const MAX_HOLD_DURATION_MS = 30 * 86_400_000;
 
 /** Records events in the background and never throws. Skips retried acquires, which return their original lease. */
-export function recordEvents(c: ServiceContext, inputs: EventInput | readonly EventInput[]): void {
+export function recordEvents(c: ServiceContext, eventInputs: EventInput | readonly EventInput[]): void {
   const { options, service } = c.var;
   if (options.onEvent === undefined && !service.options.hasHistory) return;
   const now = Date.now();
   const elapsedMs = performance.now() - c.get("arrivedAt");
-  const events = [inputs].flat().filter((event) => !isRetriedAcquire(event, now, elapsedMs));
+  const events = [eventInputs].flat().filter((event) => !isRetriedAcquire(event, now, elapsedMs));
   if (events.length > 0) inBackground(c)(storeEvents(c, events, now));
 }
 
 /** The fencing token is approximately the time of the grant in microseconds, by the database's clock. */
-function grantedAt(fence: number): number {
+function fenceToGrantTime(fence: number): number {
   return Math.floor(fence / 1000);
 }
 
@@ -39,13 +39,17 @@ function isRetriedAcquire(
   elapsedMs: number,
 ): boolean {
   if (type !== "acquired" || fence === undefined || waitedMs > 0) return false;
-  return now - grantedAt(fence) > elapsedMs + MAX_CLOCK_SKEW_MS;
+  return now - fenceToGrantTime(fence) > elapsedMs + MAX_CLOCK_SKEW_MS;
 }
 
-async function storeEvents(c: ServiceContext, inputs: readonly EventInput[], now: number): Promise<void> {
+async function storeEvents(
+  c: ServiceContext,
+  eventInputs: readonly EventInput[],
+  now: number,
+): Promise<void> {
   const context = tenantContext(c);
   const actor = toActor(c.get("principal"));
-  const events = await Promise.all(inputs.map((event) => toNewEvent(event, actor, now)));
+  const events = await Promise.all(eventInputs.map((event) => toNewEvent(event, actor, now)));
   await writeEvents(context, events, { together: true });
 }
 
@@ -59,7 +63,7 @@ async function toNewEvent(
     ...event,
     // For a grant, take the time from the fencing token, because a grant that's delivered by a wake-up is recorded some
     // time after it happened.
-    at: type === "acquired" && fence !== undefined ? Math.min(now, grantedAt(fence)) : now,
+    at: type === "acquired" && fence !== undefined ? Math.min(now, fenceToGrantTime(fence)) : now,
     ...actor,
     holder: attempt === undefined ? holder : await attemptHash(attempt),
     heldMs:
@@ -74,6 +78,6 @@ function holdDurationMs(
   expiresAt = Number.POSITIVE_INFINITY,
   now: number,
 ): number | undefined {
-  const heldMs = Math.max(0, Math.min(now, expiresAt) - grantedAt(fence));
-  return heldMs <= MAX_HOLD_MS ? heldMs : undefined;
+  const heldMs = Math.max(0, Math.min(now, expiresAt) - fenceToGrantTime(fence));
+  return heldMs <= MAX_HOLD_DURATION_MS ? heldMs : undefined;
 }

@@ -1,8 +1,8 @@
 import { NoStreamsError } from "@holdfast/sdk/internal";
 import type { LockEventBody } from "../../protocol/index.ts";
 import type { Service } from "../instance/service-state.ts";
-import { perService } from "../instance/service-state.ts";
-import { eventsAfter, isIdAfter, latestId } from "./read-stream-entries.ts";
+import { memoizePerService } from "../instance/service-state.ts";
+import { isIdAfter, readEventsAfter, readLatestEventId } from "./read-stream-entries.ts";
 
 const READ_BATCH_SIZE = 500;
 const MAX_BUFFERED_EVENTS = 2000;
@@ -20,20 +20,20 @@ const POLL_INTERVAL_MS = 900;
 export class EventFeed {
   readonly #service: Service;
   readonly #streamKey: string;
-  #entries: FeedEntry[] = [];
+  #bufferedEvents: BufferedEvent[] = [];
   /** The feed has every event after this ID, up to `lastId`. */
-  #startId = "";
+  #bufferedAfterId = "";
   lastId: string | undefined;
   #hasUnreadEvents = false;
   #lastReadAt = Date.now();
   /** Whether the database has no event streams, so nothing announces new events. */
-  #isPolled = false;
+  #usesPolling = false;
   /**
    * Each subscriber's last heartbeat. There can be more than one, because a subscriber whose heartbeat is late gets
    * replaced while it's still subscribed.
    */
   readonly #subscriberHeartbeats = new Map<AbortSignal, number>();
-  #readingSince = 0;
+  #readStartedAt = 0;
   readonly followers: Set<() => void> = new Set();
 
   constructor(service: Service, key: string) {
@@ -50,7 +50,7 @@ export class EventFeed {
    * abort the `stopSignal` signal. If the database has no event streams, the followers poll, and this one still counts
    * as the subscriber so that the others don't try too.
    */
-  async listen(wakeFollower: () => void, stopSignal: AbortSignal, endStream: () => void): Promise<void> {
+  async listen(wakeEventStream: () => void, stopSignal: AbortSignal, endStream: () => void): Promise<void> {
     const isSubscribed = this.#subscriberHeartbeats.has(stopSignal);
     const sendHeartbeat = () => this.#subscriberHeartbeats.set(stopSignal, Date.now());
     sendHeartbeat();
@@ -63,18 +63,18 @@ export class EventFeed {
     stopSignal.addEventListener("abort", cleanup, { once: true });
     const onMessage = () => {
       this.#hasUnreadEvents = true;
-      wakeFollower();
+      wakeEventStream();
     };
     const subscription = await this.#service.store
       .subscribe(this.#streamKey, onMessage, stopSignal)
       .catch((error) => {
         if (!(error instanceof NoStreamsError)) throw error;
       });
-    this.#isPolled = !subscription;
+    this.#usesPolling = !subscription;
     void subscription?.closed.then(endStream);
     // Events may have been missed while there was no subscriber.
     if (this.lastId !== undefined) this.#hasUnreadEvents = true;
-    else this.#startId = this.lastId = await latestId(this.#service, this.#streamKey);
+    else this.#bufferedAfterId = this.lastId = await readLatestEventId(this.#service, this.#streamKey);
   }
 
   /**
@@ -83,8 +83,8 @@ export class EventFeed {
    */
   isReadDue(followerLastId: string, keepAliveMs: number): boolean {
     const now = Date.now();
-    const isReading = now - this.#readingSince < LIVENESS_TIMEOUT_MS;
-    const maxAgeMs = this.#isPolled ? POLL_INTERVAL_MS : keepAliveMs;
+    const isReading = now - this.#readStartedAt < LIVENESS_TIMEOUT_MS;
+    const maxAgeMs = this.#usesPolling ? POLL_INTERVAL_MS : keepAliveMs;
     return (
       !isReading &&
       !this.#hasEventsAfter(followerLastId) &&
@@ -94,24 +94,24 @@ export class EventFeed {
 
   async read(): Promise<void> {
     const startId = this.lastId ?? "0-0";
-    this.#readingSince = Date.now();
+    this.#readStartedAt = Date.now();
     this.#hasUnreadEvents = false;
     try {
-      const page = await eventsAfter(this.#service, this.#streamKey, startId, READ_BATCH_SIZE);
+      const page = await readEventsAfter(this.#service, this.#streamKey, startId, READ_BATCH_SIZE);
       // This read was too slow, and another follower took over.
       if (this.lastId !== startId) return;
       this.lastId = page.lastId;
-      this.#entries.push(...page.events.map(toEntry));
-      const evictedEntries = this.#entries.splice(0, this.#entries.length - MAX_BUFFERED_EVENTS);
-      this.#startId = evictedEntries.at(-1)?.id ?? this.#startId;
+      this.#bufferedEvents.push(...page.events.map(toBufferedEvent));
+      const evictedEvents = this.#bufferedEvents.splice(0, this.#bufferedEvents.length - MAX_BUFFERED_EVENTS);
+      this.#bufferedAfterId = evictedEvents.at(-1)?.id ?? this.#bufferedAfterId;
       this.#hasUnreadEvents ||= page.full;
       this.#lastReadAt = Date.now();
-      if (page.events.length > 0) for (const wakeFollower of this.followers) wakeFollower();
+      if (page.events.length > 0) for (const wakeEventStream of this.followers) wakeEventStream();
     } catch (error) {
       this.#hasUnreadEvents = true;
       throw error;
     } finally {
-      this.#readingSince = 0;
+      this.#readStartedAt = 0;
     }
   }
 
@@ -121,54 +121,59 @@ export class EventFeed {
 
   /** Whether the feed still has every event read since this ID. */
   covers(id: string): boolean {
-    return this.lastId !== undefined && !isIdAfter(this.#startId, id);
+    return this.lastId !== undefined && !isIdAfter(this.#bufferedAfterId, id);
   }
 
-  async after(id: string): Promise<{ readonly entries: readonly FeedEntry[]; readonly lastId: string }> {
+  async after(id: string): Promise<{ readonly entries: readonly BufferedEvent[]; readonly lastId: string }> {
     const { lastId: lastReadId = id } = this;
     if (this.covers(id)) {
-      const lastSeenIndex = this.#entries.findLastIndex((entry) => !isIdAfter(entry.id, id));
+      const lastSeenIndex = this.#bufferedEvents.findLastIndex((entry) => !isIdAfter(entry.id, id));
       return {
-        entries: this.#entries.slice(lastSeenIndex + 1),
+        entries: this.#bufferedEvents.slice(lastSeenIndex + 1),
         lastId: this.#hasEventsAfter(id) ? lastReadId : id,
       };
     }
     // The feed no longer has these events, so read the database. If the page isn't full, the follower has caught up to
     // at least `lastReadId`.
-    const { events, lastId, full } = await eventsAfter(this.#service, this.#streamKey, id, READ_BATCH_SIZE);
+    const { events, lastId, full } = await readEventsAfter(
+      this.#service,
+      this.#streamKey,
+      id,
+      READ_BATCH_SIZE,
+    );
     return {
-      entries: events.map(toEntry),
+      entries: events.map(toBufferedEvent),
       lastId: full || isIdAfter(lastId, lastReadId) ? lastId : lastReadId,
     };
   }
 }
 
-interface FeedEntry {
+interface BufferedEvent {
   readonly id: string;
   readonly event: LockEventBody;
   readonly text: string;
 }
 
-function toEntry(event: LockEventBody): FeedEntry {
+function toBufferedEvent(event: LockEventBody): BufferedEvent {
   const { id } = event;
   return { id, event, text: `id: ${id}\nevent: lock\ndata: ${JSON.stringify(event)}\n\n` };
 }
 
-const getFeeds = /* @__PURE__ */ perService((): Map<string, EventFeed> => new Map());
+const getFeeds = /* @__PURE__ */ memoizePerService((): Map<string, EventFeed> => new Map());
 
 /** Returns a history's feed, which exists as long as it has followers. */
 export function joinFeed(
   service: Service,
   key: string,
-  wakeFollower: () => void,
+  wakeEventStream: () => void,
   stopSignal: AbortSignal,
 ): EventFeed {
   const feedsByKey = getFeeds(service);
   const feed = feedsByKey.get(key) ?? new EventFeed(service, key);
   feedsByKey.set(key, feed);
-  feed.followers.add(wakeFollower);
+  feed.followers.add(wakeEventStream);
   const cleanup = () => {
-    feed.followers.delete(wakeFollower);
+    feed.followers.delete(wakeEventStream);
     if (feed.followers.size === 0) feedsByKey.delete(key);
   };
   stopSignal.addEventListener("abort", cleanup, { once: true });

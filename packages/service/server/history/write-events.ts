@@ -11,7 +11,7 @@ import { appendEvents } from "./append-events.ts";
 export type NewEvent = Omit<LockEventBody, "id">;
 
 /** How long duplicate reports of a loss are ignored. */
-const LOSS_DEDUPE_MS = 86_400_000;
+const LOSS_DEDUPE_WINDOW_MS = 86_400_000;
 
 /** @param together - Whether the events can be batched with other requests' events and written after this resolves. */
 export async function writeEvents(
@@ -46,17 +46,17 @@ async function withoutDuplicateLosses(
   events: readonly NewEvent[],
 ): Promise<readonly NewEvent[]> {
   const { service } = context;
-  const losses = events.filter(
+  const lossEvents = events.filter(
     ({ type, holder }) => holder !== undefined && (type === "expired" || type === "lost"),
   );
-  if (losses.length === 0 || !service.options.hasHistory) return events;
+  if (lossEvents.length === 0 || !service.options.hasHistory) return events;
   const { losses: keyPrefix } = context.keys;
   const pipeline = context.db.redis.pipeline();
-  for (const { holder, name } of losses)
-    pipeline.set(`${keyPrefix}:${holder}:${name}`, "1", { nx: true, px: LOSS_DEDUPE_MS });
+  for (const { holder, name } of lossEvents)
+    pipeline.set(`${keyPrefix}:${holder}:${name}`, "1", { nx: true, px: LOSS_DEDUPE_WINDOW_MS });
   // If the database doesn't respond, treat every loss as new, so `onEvent` still receives it.
-  const replies = await pipeline.exec<(string | null)[]>().catch(() => losses.map(() => "OK"));
-  const duplicateLosses = new Set(losses.filter((_, i) => replies[i] === null));
+  const replies = await pipeline.exec<(string | null)[]>().catch(() => lossEvents.map(() => "OK"));
+  const duplicateLosses = new Set(lossEvents.filter((_, i) => replies[i] === null));
   return events.filter((event) => !duplicateLosses.has(event));
 }
 
@@ -74,9 +74,9 @@ const MAX_BUFFERED_EVENTS = 10_000;
 const MAX_WRITES_PER_REQUEST = 20;
 const MAX_WRITE_LOOP_MS = 5000;
 /** A writer that takes longer is presumed terminated by its runtime. */
-const MAX_WRITE_MS = 15_000;
+const WRITER_TIMEOUT_MS = 15_000;
 
-const writeBuffers = /* @__PURE__ */ mapPerService<WriteBuffer>(1000);
+const getWriteBuffers = /* @__PURE__ */ mapPerService<WriteBuffer>(1000);
 
 /**
  * Writes the first event immediately and batches those that arrive meanwhile, so a busy service sends only a few writes
@@ -84,14 +84,14 @@ const writeBuffers = /* @__PURE__ */ mapPerService<WriteBuffer>(1000);
  */
 async function writeBatched(context: TenantContext, events: readonly NewEvent[]): Promise<void> {
   const { service, tenant = "" } = context;
-  const bufferByTenant = writeBuffers(service);
+  const bufferByTenant = getWriteBuffers(service);
   const buffer: WriteBuffer = bufferByTenant.get(tenant) ?? { events: [], writingSince: 0 };
   bufferByTenant.set(tenant, buffer);
   buffer.events.push(...events);
   if (buffer.events.length > MAX_BUFFERED_EVENTS)
     buffer.events.splice(0, buffer.events.length - MAX_BUFFERED_EVENTS);
   const startedAt = Date.now();
-  if (startedAt - buffer.writingSince < MAX_WRITE_MS) return;
+  if (startedAt - buffer.writingSince < WRITER_TIMEOUT_MS) return;
 
   for (
     let i = 0;

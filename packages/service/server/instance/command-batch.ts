@@ -10,9 +10,9 @@ import type { Service } from "./service-state.ts";
  * Maximum database requests per batch. A free-plan Worker can send 50 subrequests, and the rest are needed for
  * authentication and the lock operation.
  */
-const MAX_REQUESTS = 40;
+const MAX_DB_REQUESTS = 40;
 /** Limits request and reply size. */
-const MAX_ARGUMENTS = 20_000;
+const MAX_ARGS_PER_REQUEST = 20_000;
 /** Maximum time that commands wait for the previous batch's reply. */
 const MAX_FLUSH_DELAY_MS = 1000;
 
@@ -38,7 +38,7 @@ export class CommandBatch {
 
   /** Resumable work checks this before each step. */
   hasRequestBudget(requestCount: number): boolean {
-    return this.#requestCount + requestCount <= MAX_REQUESTS;
+    return this.#requestCount + requestCount <= MAX_DB_REQUESTS;
   }
 
   /** Counts requests sent outside this batch. */
@@ -82,7 +82,7 @@ function groupBySize(pendingSends: readonly PendingSend[]): PendingSend[][] {
   let groupArgCount = Number.POSITIVE_INFINITY;
   for (const pendingSend of pendingSends) {
     const argCount = pendingSend.commands.reduce((sum, command) => sum + command.length, 0);
-    if (groupArgCount + argCount > MAX_ARGUMENTS) {
+    if (groupArgCount + argCount > MAX_ARGS_PER_REQUEST) {
       groups.push([]);
       groupArgCount = 0;
     }

@@ -36,10 +36,10 @@ export function findField(fields: readonly string[], name: string): string | und
 }
 
 /** Returns a 503, because the request may succeed on an up-to-date instance. */
-export function newerFormatProblem(subject: string): Problem {
+export function newerFormatProblem(dataDescription: string): Problem {
   return new Problem(
     "newer-format",
-    `Cannot read ${subject} because a newer version of Holdfast wrote it. Retry the request, and upgrade this service.`,
+    `Cannot read ${dataDescription} because a newer version of Holdfast wrote it. Retry the request, and upgrade this service.`,
   );
 }
 

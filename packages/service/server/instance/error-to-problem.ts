@@ -6,29 +6,32 @@ import { misconfigured, Problem, type ProblemExtras } from "../problem-response.
 
 export function toProblem(error: unknown): Problem {
   if (error instanceof Problem) return error;
-  if (error instanceof LockTimeoutError) return heldProblem("held", error.message, error);
-  if (error instanceof LockLostError) return lostProblem(error);
+  if (error instanceof LockTimeoutError) return lockHeldProblem("held", error.message, error);
+  if (error instanceof LockLostError) return leaseLostProblem(error);
   if (error instanceof UnacknowledgedError && error.code === "unavailable")
     return new Problem("under-replicated", error.message);
   if (error instanceof HoldfastError) return problemFromErrorCode(error);
   return new Problem("internal", "Unexpected error. Check the lock service's logs.");
 }
 
-/** @param extraMembers - Problem members in addition to those in `waitState`. */
-export function heldProblem(
+/** @param extraBodyFields - Problem members in addition to those in `waitState`. */
+export function lockHeldProblem(
   code: "held" | "queue-full",
   message: string,
   waitState: Partial<WaitState>,
-  extraMembers: ProblemExtras["members"] = {},
+  extraBodyFields: ProblemExtras["members"] = {},
 ): Problem {
   const waitFields = Object.keys(WAIT_FIELDS) as (keyof typeof WAIT_FIELDS)[];
   return new Problem(code, message, {
     headers: { "retry-after": String(Math.max(1, Math.ceil((waitState.freeInMs ?? 0) / 1000))) },
-    members: { ...Object.fromEntries(waitFields.map((field) => [field, waitState[field]])), ...extraMembers },
+    members: {
+      ...Object.fromEntries(waitFields.map((field) => [field, waitState[field]])),
+      ...extraBodyFields,
+    },
   });
 }
 
-function lostProblem({ message, fence, reason }: LockLostError): Problem {
+function leaseLostProblem({ message, fence, reason }: LockLostError): Problem {
   return new Problem("lost", message, { members: { reason, ...(fence > 0 && { fence }) } });
 }
 

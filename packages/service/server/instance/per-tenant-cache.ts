@@ -16,8 +16,8 @@ export function cachePerTenant<T>(
   const getCache = mapPerService<{ readonly value: T; readonly until: number }>(MAX_CACHED_TENANTS);
   return async (context) => {
     const { service, tenant = "" } = context;
-    const entry = getCache(service).get(tenant);
-    if (entry && Date.now() < entry.until) return entry.value;
+    const cacheEntry = getCache(service).get(tenant);
+    if (cacheEntry && Date.now() < cacheEntry.until) return cacheEntry.value;
     const value = await readValue(context);
     getCache(service).set(tenant, { value, until: Date.now() + getTtlMs(value) });
     return value;

@@ -1,13 +1,13 @@
 import type { LockEvent, NodeVote } from "@holdfast/sdk";
 import { formatMetricFamily, formatSample } from "../prometheus-format.ts";
 import type { Service } from "./service-state.ts";
-import { perService } from "./service-state.ts";
+import { memoizePerService } from "./service-state.ts";
 
 /**
  * Quorum event counts, kept in each isolate's memory. Every quorum request produces one vote per node, which is too
  * many to store in the database.
  */
-const getQuorumCounters = /* @__PURE__ */ perService(({ nodes }) => ({
+const getQuorumCounters = /* @__PURE__ */ memoizePerService(({ nodes }) => ({
   votes: new Map<string, Map<NodeVote, number>>(nodes?.labels.map((label) => [label, new Map()])),
   underReplicated: 0,
 }));

@@ -1,7 +1,7 @@
 import { HoldfastError, type QuorumStore, quorumStore, restStore, type Store } from "@holdfast/sdk";
 import type { Claim, LockCommands } from "@holdfast/sdk/commands";
 import { checkKnown } from "@holdfast/sdk/internal";
-import { type CheckedOptions, type LockNode, OPTION_NAMES } from "../options/options.ts";
+import { type LockNode, OPTION_NAMES, type ValidatedOptions } from "../options/options.ts";
 import { misconfigured, validationProblem } from "../problem-response.ts";
 import { RedisClient } from "./redis-client.ts";
 
@@ -18,7 +18,7 @@ export interface QuorumNodes {
 
 const QUORUM_OPTION_NAMES = ["maxTtlMs", "nodeTimeoutMs", "driftFactor", "writeBack", "restarts"];
 
-export function createNodes({ nodes, quorum, namespace }: CheckedOptions): QuorumNodes | undefined {
+export function createQuorumNodes({ nodes, quorum, namespace }: ValidatedOptions): QuorumNodes | undefined {
   const optionNames = OPTION_NAMES;
   if (nodes === undefined) {
     if (quorum !== undefined) throw misconfigured(`${optionNames.quorum} requires ${optionNames.nodes}.`);
@@ -69,10 +69,11 @@ const RETRY_OWNER_PATTERN = /^(.+)\.[\w-]{8}$/;
 /** An owner token has at most 128 characters, including the retry suffix. */
 const MAX_OWNER_LENGTH = 128 - ".12345678".length;
 
-export function withOwnerLimit(commands: LockCommands): LockCommands {
+export function withOwnerLengthLimit(commands: LockCommands): LockCommands {
   return {
     ...commands,
-    acquire: async (target, claim, ...rest) => commands.acquire(target, checkOwnerLength(claim), ...rest),
+    acquire: async (lockTarget, claim, ...rest) =>
+      commands.acquire(lockTarget, checkOwnerLength(claim), ...rest),
     acquireAll: async (names, claim, ...rest) => commands.acquireAll(names, checkOwnerLength(claim), ...rest),
   };
 }
@@ -83,6 +84,6 @@ function checkOwnerLength(claim: Claim): Claim {
   throw validationProblem([{ field: "owner", detail }]);
 }
 
-export function clientOwner(owner: string): string {
+export function stripRetrySuffix(owner: string): string {
   return RETRY_OWNER_PATTERN.exec(owner)?.[1] ?? owner;
 }

@@ -31,10 +31,10 @@ export class RedisClient extends Redis {
     this.address = { url, token };
     if (requester) this.client = requester;
     const send: SendRequest = this.client.request.bind(this.client);
-    this.#send = requester ? send : adaptRequests(send, this.address);
+    this.#send = requester ? send : withServerWorkarounds(send, this.address);
     this.client.request = async <Result>(request: UpstashRequest) => {
       const response = await this.#send<Result>(request);
-      checkReplies(request, response);
+      throwOnQueuedReply(request, response);
       return response;
     };
   }
@@ -52,7 +52,7 @@ const REPLY_OPTIONAL_COMMANDS =
   /^(set|del|p?expire|hset|hincrby|srem|zadd|zremrangebyscore|xadd|xtrim|publish)$/i;
 
 /** None of the service's values is `QUEUED`, so that reply means that the command's result was lost. */
-function checkReplies({ body }: UpstashRequest, response: unknown): void {
+function throwOnQueuedReply({ body }: UpstashRequest, response: unknown): void {
   const commands = (Array.isArray(response) ? body : [body]) as readonly Command[];
   for (const [i, reply] of [response as CommandReply].flat().entries()) {
     if (!isQueuedReply(reply)) continue;
@@ -63,7 +63,7 @@ function checkReplies({ body }: UpstashRequest, response: unknown): void {
 }
 
 /** Every request passes through here, including batches, so call sites needn't handle differences between servers. */
-function adaptRequests(send: SendRequest, address: DatabaseAddress): SendRequest {
+function withServerWorkarounds(send: SendRequest, address: DatabaseAddress): SendRequest {
   const { url = "", token = "" } = address;
   const findStatus = createStatusFinder({ fetch: (input, init) => fetch(input, init), url, token });
   return <Result>(request: UpstashRequest) => {

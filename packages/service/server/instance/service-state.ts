@@ -1,15 +1,15 @@
 import { createLocks, HoldfastError, restStore, type Store } from "@holdfast/sdk";
-import type { CheckedOptions } from "../options/options.ts";
+import type { ValidatedOptions } from "../options/options.ts";
 import { checkOptions, type LockServiceOptions, OPTION_NAMES } from "../options/options.ts";
 import { misconfigured } from "../problem-response.ts";
 import { BoundedMap } from "./bounded-map.ts";
 import type { QuorumNodes } from "./quorum-nodes.ts";
-import { createNodes } from "./quorum-nodes.ts";
+import { createQuorumNodes } from "./quorum-nodes.ts";
 import { RedisClient } from "./redis-client.ts";
 
 /** State for one set of options. It has no connections or timers, so requests can share it. */
 export interface Service {
-  readonly options: CheckedOptions;
+  readonly options: ValidatedOptions;
   /** The database. Each request opens its own connections. */
   readonly store: Store & Required<Pick<Store, "subscribe">>;
   readonly nodes: QuorumNodes | undefined;
@@ -41,7 +41,7 @@ export function getService(options: LockServiceOptions): Service {
   return service;
 }
 
-export function perService<T>(create: (service: Service) => T): (service: Service) => T {
+export function memoizePerService<T>(create: (service: Service) => T): (service: Service) => T {
   const valueByService = new WeakMap<Service, T>();
   return (service) => {
     const value = valueByService.get(service) ?? create(service);
@@ -51,13 +51,13 @@ export function perService<T>(create: (service: Service) => T): (service: Servic
 }
 
 export function mapPerService<V>(maxSize: number): (service: Service) => Map<string, V> {
-  return perService(() => new BoundedMap<string, V>(maxSize));
+  return memoizePerService(() => new BoundedMap<string, V>(maxSize));
 }
 
 function createService(rawOptions: LockServiceOptions): Service {
   const options = checkOptions(rawOptions);
   const { redis, acks, namespace } = options;
-  const nodes = createNodes(options);
+  const nodes = createQuorumNodes(options);
   try {
     const store = restStore({ ...redis, ...(acks !== undefined && { acks }) }) as Service["store"];
     createLocks({ store, namespace }); // validates the namespace

@@ -35,52 +35,52 @@ export function batchedLockStore({ service, db, waitUntil }: TenantContext): Sto
 
 /** All of a tenant's keys have a TTL. */
 function tenantKeys(service: Service, tenant: string | undefined) {
-  const key = (suffix: string) => `${service.namespaceOf({ tenant })}:svc:${suffix}`;
+  const prefixedKey = (suffix: string) => `${service.namespaceOf({ tenant })}:svc:${suffix}`;
   return {
     /** A stream of events. A channel with the same name announces new entries. */
-    events: key("events"),
+    events: prefixedKey("events"),
     /** A hash of counters: see event-counters.ts. */
-    counters: key("counters"),
+    counters: prefixedKey("counters"),
     /** How far the history has been processed: see process-events.ts. */
-    reader: key("reader"),
+    reader: prefixedKey("reader"),
     /** Key prefix for per-minute statistics. */
-    minutes: key("minutes"),
+    minutes: prefixedKey("minutes"),
     /** Key prefix for the index of events by lock name. */
-    index: key("index"),
+    index: prefixedKey("index"),
     /** Open leases, and lock names by expiration: see held-leases.ts. */
-    holds: key("holds"),
-    due: key("due"),
+    holds: prefixedKey("holds"),
+    due: prefixedKey("due"),
     /** Key prefix for each lease's recent renewal: see lease-renewals.ts. */
-    renewals: key("renewal"),
+    renewals: prefixedKey("renewal"),
     /** Each lock's latest events, and lock names by last use: see latest-events.ts. */
-    latest: key("latest"),
-    names: key("names"),
+    latest: prefixedKey("latest"),
+    names: prefixedKey("names"),
     /** A stream of the latest losses only. */
-    latestLosses: key("losses"),
+    latestLosses: prefixedKey("losses"),
     /** Key prefix for markers of recorded losses. */
-    losses: key("lost"),
+    losses: prefixedKey("lost"),
     /** Key prefix for the caller behind each holder or waiter: see locks/caller-records.ts. */
-    callers: key("caller"),
+    callers: prefixedKey("caller"),
     /** Names of locks that may be in use: see lock-index.ts. */
-    locks: key("locks"),
+    locks: prefixedKey("locks"),
     /** Cached state of all jobs: see inventory/read-jobs.ts. */
-    jobs: key("jobs"),
+    jobs: prefixedKey("jobs"),
     /** Key prefix for what each webhook was sent. */
-    alerts: key("alerts"),
+    alerts: prefixedKey("alerts"),
   } as const;
 }
 
 /** Returns the keys shared by all tenants. All have a TTL. */
-export function sharedKeys({ options }: Service) {
-  const key = (suffix: string) => `${options.namespace}:svc:${suffix}`;
+export function crossTenantKeys({ options }: Service) {
+  const prefixedKey = (suffix: string) => `${options.namespace}:svc:${suffix}`;
   return {
     /** A sorted set of tenants by last activity. */
-    tenants: key("tenants"),
+    tenants: prefixedKey("tenants"),
     /** Time of the latest activity by any tenant or the operator. */
-    activity: key("activity"),
+    activity: prefixedKey("activity"),
     /** Scan progress: see database-scan.ts. */
-    scan: key("scan"),
+    scan: prefixedKey("scan"),
     /** When each tenant's next alert check is due: see alerts/check-schedule.ts. */
-    checks: key("checks"),
+    checks: prefixedKey("checks"),
   } as const;
 }

@@ -1,7 +1,7 @@
 import { scanKeys } from "@holdfast/sdk/internal";
 import { awaitReply, readStoredObject } from "../instance/database-replies.ts";
 import { timeLimits } from "../instance/store-request-limits.ts";
-import { sharedKeys, type TenantContext } from "../instance/tenant-context.ts";
+import { crossTenantKeys, type TenantContext } from "../instance/tenant-context.ts";
 import { Problem } from "../problem-response.ts";
 import { groupKeysByTenant, type NamesByTenant, storeScanResults } from "./scan-results.ts";
 
@@ -15,16 +15,16 @@ import { groupKeysByTenant, type NamesByTenant, storeScanResults } from "./scan-
 
 /** Time budgeted per step. Each step is one billed command. */
 export const SCAN_STEP_INTERVALS = { viewer: 15_000, monitor: 120_000 } as const;
-type StepInterval = (typeof SCAN_STEP_INTERVALS)[keyof typeof SCAN_STEP_INTERVALS];
+type ScanStepInterval = (typeof SCAN_STEP_INTERVALS)[keyof typeof SCAN_STEP_INTERVALS];
 
-const KEYS_PER_STEP = 10_000;
+const KEYS_PER_SCAN_STEP = 10_000;
 /** How many steps a pass can run ahead of the schedule that `SCAN_STEP_INTERVALS` sets. */
-const BURST_STEPS = 100;
+const MAX_SCAN_STEPS_AHEAD = 100;
 const MAX_SCAN_MS = 3000;
 /** Extra requests needed to read locks and jobs, per additional quorum node. */
 const REQUESTS_PER_NODE = 3;
 /** If a request fails after claiming steps, another can claim them after this long. */
-const CLAIM_TTL_MS = 10_000;
+const SCAN_CLAIM_TTL_MS = 10_000;
 const PROGRESS_TTL_MS = 31 * 86_400_000;
 const NODE_TIME_LIMITS = { budgetMs: 1000, retryWhile: () => false };
 const HOUR_MS = 3_600_000;
@@ -34,7 +34,7 @@ interface ScanPass {
   readonly steps: number;
 }
 
-interface CurrentPass extends ScanPass {
+interface ScanPassInProgress extends ScanPass {
   readonly node: number;
   readonly cursor: string;
   /** Number of nodes skipped. */
@@ -43,7 +43,7 @@ interface CurrentPass extends ScanPass {
 
 /** The stored format. Later versions may add fields. */
 interface ScanProgress {
-  readonly current?: CurrentPass | undefined;
+  readonly current?: ScanPassInProgress | undefined;
   /** The latest complete pass. */
   readonly last?: ScanPass | undefined;
 }
@@ -67,19 +67,23 @@ export interface ScanStatus {
 /** @param reservedRequests - How many database requests the caller needs afterward. */
 export async function advanceScan(
   context: TenantContext,
-  stepIntervalMs: StepInterval,
+  stepIntervalMs: ScanStepInterval,
   reservedRequests: number,
 ): Promise<ScanStatus> {
   const { service, db } = context;
-  const { scan: key } = sharedKeys(service);
+  const { scan: key } = crossTenantKeys(service);
   const storedProgress = readStoredObject<ScanProgress>(await awaitReply(db.redis.get(key)));
   let progress: ScanProgress = storedProgress ?? {};
-  const isStepDue = () => nextStepAt(progress, stepIntervalMs) <= Date.now();
+  const isScanStepDue = () => nextScanStepAt(progress, stepIntervalMs) <= Date.now();
   // Claim the next steps only if there's stored progress. If there's none, the database may be small. A small database
   // needs no claim, because each caller scans it separately.
   if (
     storedProgress &&
-    !(isStepDue() && db.hasRequestBudget(reservedRequests + 1) && (await claimSteps(context, storedProgress)))
+    !(
+      isScanStepDue() &&
+      db.hasRequestBudget(reservedRequests + 1) &&
+      (await claimScanSteps(context, storedProgress))
+    )
   )
     return toScanStatus(storedProgress, stepIntervalMs);
   const keysPerStep: string[][] = [];
@@ -88,10 +92,14 @@ export async function advanceScan(
   // Keep some of the request budget for reading the additional quorum nodes, but only after taking as many steps as
   // there are nodes. If those requests were reserved from the start, a large quorum would never be scanned.
   const requestsForNodes = () => (keysPerStep.length < nodeCount ? 0 : (nodeCount - 1) * REQUESTS_PER_NODE);
-  while (isStepDue() && Date.now() < deadline && db.hasRequestBudget(reservedRequests + requestsForNodes())) {
-    const step = await takeScanStep(context, progress);
-    keysPerStep.push(step.keys);
-    progress = step.progress;
+  while (
+    isScanStepDue() &&
+    Date.now() < deadline &&
+    db.hasRequestBudget(reservedRequests + requestsForNodes())
+  ) {
+    const scanStepResult = await takeScanStep(context, progress);
+    keysPerStep.push(scanStepResult.keys);
+    progress = scanStepResult.progress;
     if (!progress.current) break;
   }
   if (keysPerStep.length === 0) return toScanStatus(progress, stepIntervalMs);
@@ -118,24 +126,27 @@ export async function advanceScan(
  * Each scan position has its own claim key, so a claim never needs releasing. A database error counts as a failed
  * claim, because that database couldn't store the results either.
  */
-async function claimSteps({ service, db }: TenantContext, { current, last }: ScanProgress): Promise<boolean> {
+async function claimScanSteps(
+  { service, db }: TenantContext,
+  { current, last }: ScanProgress,
+): Promise<boolean> {
   const { startedAt, steps } = current ?? last ?? {};
-  const key = `${sharedKeys(service).scan}:claim:${startedAt}:${steps}`;
-  const claimReply = db.redis.set(key, "1", { nx: true, px: CLAIM_TTL_MS });
+  const key = `${crossTenantKeys(service).scan}:claim:${startedAt}:${steps}`;
+  const claimReply = db.redis.set(key, "1", { nx: true, px: SCAN_CLAIM_TTL_MS });
   return (await awaitReply(claimReply).catch(() => null)) !== null;
 }
 
-function nextStepAt({ current, last }: ScanProgress, stepIntervalMs: StepInterval): number {
-  if (current) return current.startedAt + (current.steps - BURST_STEPS) * stepIntervalMs;
+function nextScanStepAt({ current, last }: ScanProgress, stepIntervalMs: ScanStepInterval): number {
+  if (current) return current.startedAt + (current.steps - MAX_SCAN_STEPS_AHEAD) * stepIntervalMs;
   return last ? last.startedAt + last.steps * stepIntervalMs : 0;
 }
 
-function toScanStatus(progress: ScanProgress, stepIntervalMs: StepInterval): ScanStatus {
+function toScanStatus(progress: ScanProgress, stepIntervalMs: ScanStepInterval): ScanStatus {
   const { last } = progress;
   const complete =
     last !== undefined &&
     Date.now() - last.startedAt < HOUR_MS + 2 * last.steps * SCAN_STEP_INTERVALS.monitor;
-  return { scannedAt: last?.startedAt, complete, nextAt: nextStepAt(progress, stepIntervalMs) };
+  return { scannedAt: last?.startedAt, complete, nextAt: nextScanStepAt(progress, stepIntervalMs) };
 }
 
 async function takeScanStep(context: TenantContext, { current, last }: ScanProgress) {
@@ -147,10 +158,10 @@ async function takeScanStep(context: TenantContext, { current, last }: ScanProgr
   if (silent > lockStores.length / 2)
     throw new Problem("unavailable", "Most quorum nodes are not responding.");
   const [cursor = "0", ...keys] = page ?? [];
-  const pass = { startedAt: passSoFar.startedAt, steps: passSoFar.steps + 1 };
+  const scanPass = { startedAt: passSoFar.startedAt, steps: passSoFar.steps + 1 };
   const node = cursor === "0" ? passSoFar.node + 1 : passSoFar.node;
   const progress: ScanProgress =
-    node >= lockStores.length ? { last: pass } : { last, current: { ...pass, node, cursor, silent } };
+    node >= lockStores.length ? { last: scanPass } : { last, current: { ...scanPass, node, cursor, silent } };
   return { keys, progress };
 }
 
@@ -163,6 +174,6 @@ function scanNode(
   // Lock record keys end with "}", and job record keys with "}:job".
   const pattern = `${service.options.namespace}[.:]*[}b]`;
   const store = db.lockStores[nodeIndex] ?? db.store;
-  if (!service.nodes) return scanKeys(store, cursor, pattern, KEYS_PER_STEP, timeLimits());
-  return scanKeys(store, cursor, pattern, KEYS_PER_STEP, NODE_TIME_LIMITS).catch(() => undefined);
+  if (!service.nodes) return scanKeys(store, cursor, pattern, KEYS_PER_SCAN_STEP, timeLimits());
+  return scanKeys(store, cursor, pattern, KEYS_PER_SCAN_STEP, NODE_TIME_LIMITS).catch(() => undefined);
 }

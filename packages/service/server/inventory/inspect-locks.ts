@@ -4,7 +4,7 @@ import { timeLimits } from "../instance/store-request-limits.ts";
 import { batchedLockStore, type TenantContext } from "../instance/tenant-context.ts";
 import { chooseQueuesToInspect, withLiveWaiters } from "./live-waiters.ts";
 import type { LockSnapshot } from "./lock-snapshot.ts";
-import { chooseSharedLocks, withOldestHolder } from "./oldest-holders.ts";
+import { chooseSharedLocksToInspect, withOldestHolder } from "./oldest-holders.ts";
 
 /**
  * Which holder represents a shared lock. Finding the oldest costs an inspection, so only alerts and metrics request it.
@@ -12,14 +12,14 @@ import { chooseSharedLocks, withOldestHolder } from "./oldest-holders.ts";
 export type HolderSelection = "ending first" | "oldest";
 
 /** Inspects locks for details missing from their records. A failed inspection leaves that lock unchanged. */
-export async function addInspections(
+export async function addInspectionDetails(
   context: TenantContext,
   locks: readonly LockSnapshot[],
   holderSelection: HolderSelection,
 ): Promise<readonly LockSnapshot[]> {
   const locksToInspect = new Set([
     ...chooseQueuesToInspect(locks),
-    ...(holderSelection === "oldest" ? chooseSharedLocks(locks) : []),
+    ...(holderSelection === "oldest" ? chooseSharedLocksToInspect(locks) : []),
   ]);
   if (locksToInspect.size === 0) return locks;
   const { commands } = storeConnection(batchedLockStore(context), context.service.namespaceOf(context), {});

@@ -30,13 +30,13 @@ export function withLiveWaiters(
 }
 
 export function chooseQueuesToInspect(locks: readonly LockSnapshot[]): LockSnapshot[] {
-  const queues = locks.filter(({ waiting }) => waiting > 0).sort((a, b) => b.waiting - a.waiting);
+  const locksWithWaiters = locks.filter(({ waiting }) => waiting > 0).sort((a, b) => b.waiting - a.waiting);
   const waitStartOf = ({ waitingSince = Number.POSITIVE_INFINITY }: LockSnapshot) => waitingSince;
-  const oldQueues = queues
+  const oldQueues = locksWithWaiters
     .slice(MAX_LONGEST_QUEUES)
     .filter((lock) => Date.now() - waitStartOf(lock) >= OLD_QUEUE_AGE_MS)
     .sort((a, b) => waitStartOf(a) - waitStartOf(b));
-  return [...queues.slice(0, MAX_LONGEST_QUEUES), ...oldQueues.slice(0, MAX_OLD_QUEUES)];
+  return [...locksWithWaiters.slice(0, MAX_LONGEST_QUEUES), ...oldQueues.slice(0, MAX_OLD_QUEUES)];
 }
 
 /** Counts uninspected queues, whose waiters are all assumed alive. */

@@ -22,7 +22,7 @@ export function countLiveWaiters({ waiting, gone = 0 }: LockSnapshot): number {
   return Math.max(0, waiting - gone);
 }
 
-export function mayHideOlderHolder({ holders, holder, hasOldestHolder }: LockSnapshot): boolean {
+export function isOldestHolderUnknown({ holders, holder, hasOldestHolder }: LockSnapshot): boolean {
   return holders > (holder ? 1 : 0) && !hasOldestHolder;
 }
 

@@ -1,12 +1,12 @@
 import type { InspectReply } from "@holdfast/sdk/commands";
 import { INSPECT_LIMIT } from "@holdfast/sdk/internal";
-import { type LockSnapshot, mayHideOlderHolder } from "./lock-snapshot.ts";
+import { isOldestHolderUnknown, type LockSnapshot } from "./lock-snapshot.ts";
 
 /** Maximum shared locks to inspect, starting with those with the most holders. Each costs a few commands. */
 const MAX_INSPECTED_LOCKS = 50;
 
-export function chooseSharedLocks(locks: readonly LockSnapshot[]): LockSnapshot[] {
-  const sharedLocks = locks.filter(mayHideOlderHolder);
+export function chooseSharedLocksToInspect(locks: readonly LockSnapshot[]): LockSnapshot[] {
+  const sharedLocks = locks.filter(isOldestHolderUnknown);
   return sharedLocks.sort((a, b) => b.holders - a.holders).slice(0, MAX_INSPECTED_LOCKS);
 }
 
@@ -15,7 +15,7 @@ export function withOldestHolder(
   lock: LockSnapshot,
   { holders, used, serverNow }: InspectReply,
 ): LockSnapshot {
-  if (!mayHideOlderHolder(lock)) return lock;
+  if (!isOldestHolderUnknown(lock)) return lock;
   const [oldestHolder] = holders.toSorted((a, b) => a.fence - b.fence);
   if (!oldestHolder) return { ...lock, hasOldestHolder: true };
   const { hash, fence, expiry, mode, metadata } = oldestHolder;

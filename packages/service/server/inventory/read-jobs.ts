@@ -11,11 +11,11 @@ import {
 import type { StuckBody } from "../../protocol/index.ts";
 import { chunk } from "../array-helpers.ts";
 import { awaitReply, readStoredObject } from "../instance/database-replies.ts";
-import { createRunLockInspector } from "../instance/job-lock-inspector.ts";
+import { createJobLockInspector } from "../instance/job-lock-inspector.ts";
 import { timeLimits } from "../instance/store-request-limits.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
 import type { ScanStatus } from "./database-scan.ts";
-import { addFoundTenants } from "./scan-results.ts";
+import { addDiscoveredTenants } from "./scan-results.ts";
 
 /**
  * The state of a tenant's jobs. Reading a job costs three commands, so the result is cached for all instances. Between
@@ -23,7 +23,7 @@ import { addFoundTenants } from "./scan-results.ts";
  */
 
 /** The stored format. Later versions may add fields. */
-export interface AllJobs {
+export interface JobInventory {
   readonly jobs: readonly JobSnapshot[];
   /** When all jobs were last read. */
   readonly readAt: number;
@@ -58,45 +58,45 @@ export async function readJobs(
   context: TenantContext,
   scan: ScanStatus,
   getMaxAgeMs: (jobCount: number) => number,
-): Promise<AllJobs> {
+): Promise<JobInventory> {
   const { db, keys, service } = context;
   const pendingReply = db.redis.mget<(string | null)[]>(
     keys.jobs,
     failedRunsKey(service.namespaceOf(context)),
   );
   const [cachedJson, recordedFailures] = await awaitReply(pendingReply);
-  const cachedJobs = readStoredObject<AllJobs>(cachedJson) as AllJobs | undefined;
+  const cachedJobs = readStoredObject<JobInventory>(cachedJson) as JobInventory | undefined;
   const failures = recordedFailures ?? "";
   const isFresh =
     cachedJobs !== undefined &&
     Date.now() - cachedJobs.readAt < getMaxAgeMs(cachedJobs.jobs.length) &&
     !mayHaveMissedFailures(cachedJobs.failures, failures);
-  const allJobs = isFresh
+  const jobInventory = isFresh
     ? await readChangedJobs(context, cachedJobs, failures)
     : await readAllJobs(context, scan, cachedJobs, failures);
   // If this write fails, the next request rereads the jobs.
-  if (allJobs !== cachedJobs)
-    await awaitReply(db.redis.set(keys.jobs, JSON.stringify(allJobs), { px: JOB_CACHE_TTL_MS })).catch(
+  if (jobInventory !== cachedJobs)
+    await awaitReply(db.redis.set(keys.jobs, JSON.stringify(jobInventory), { px: JOB_CACHE_TTL_MS })).catch(
       () => {},
     );
-  return allJobs;
+  return jobInventory;
 }
 
 async function readAllJobs(
   context: TenantContext,
   scan: ScanStatus,
-  cachedJobs: AllJobs | undefined,
+  cachedJobs: JobInventory | undefined,
   failures: string,
-): Promise<AllJobs> {
+): Promise<JobInventory> {
   const readAt = Date.now();
   const { list } = createJobOverview(context.db.store, context.service.namespaceOf(context));
   const listedNames = await list.names(MAX_JOBS, timeLimits());
   // Also gather names from other sources, because the list can miss a job: adding it may have failed, or its name may
   // contain a lone surrogate.
   const cachedNames = (cachedJobs?.jobs ?? []).map(({ job }) => job);
-  const failedNames = findNewFailures(cachedJobs?.failures ?? "", failures);
+  const failedJobNames = findNewFailures(cachedJobs?.failures ?? "", failures);
   const scannedNames = scan.exact?.get(context.tenant)?.jobs ?? [];
-  const names = [...new Set([...listedNames, ...cachedNames, ...failedNames, ...scannedNames])];
+  const names = [...new Set([...listedNames, ...cachedNames, ...failedJobNames, ...scannedNames])];
   const jobs: JobSnapshot[] = [];
   const removedNames: string[] = [];
   let complete = listedNames.length < MAX_JOBS;
@@ -117,16 +117,16 @@ async function readAllJobs(
   const shouldKeepTenant = service.nodes && tenant !== undefined && jobs.length > 0;
   await Promise.all([
     list.remove(removedNames.slice(0, JOBS_PER_REQUEST), "0", timeLimits()),
-    shouldKeepTenant && addFoundTenants(context, [tenant]).catch(() => {}),
+    shouldKeepTenant && addDiscoveredTenants(context, [tenant]).catch(() => {}),
   ]);
   return { jobs, readAt, complete, failures };
 }
 
 async function readChangedJobs(
   context: TenantContext,
-  cachedJobs: AllJobs,
+  cachedJobs: JobInventory,
   failures: string,
-): Promise<AllJobs> {
+): Promise<JobInventory> {
   const dueJobs = cachedJobs.jobs.filter(({ checkAt }) => checkAt !== undefined && checkAt <= Date.now());
   const changedNames = [...findNewFailures(cachedJobs.failures, failures), ...dueJobs.map(({ job }) => job)];
   const names = new Set(changedNames.slice(0, JOBS_PER_REQUEST));
@@ -141,7 +141,7 @@ async function readChangedJobs(
 
 async function readJobsByName(context: TenantContext, names: readonly string[]): Promise<JobSnapshot[]> {
   const { db, service } = context;
-  const { read } = createJobOverview(db.store, service.namespaceOf(context), createRunLockInspector(context));
+  const { read } = createJobOverview(db.store, service.namespaceOf(context), createJobLockInspector(context));
   return (await read(names, RUNS_PER_JOB, timeLimits())).filter(jobExists).map(toJobSnapshot);
 }
 
@@ -150,10 +150,10 @@ function toJobSnapshot(foundJob: DecodedJob): JobSnapshot {
   const latestRun = foundJob.runs.find((run) => run.state !== "skipped") ?? foundJob.runs[0];
   const isInfrequent =
     nextAt !== null && nextAt.getTime() - (latestRun?.startedAt ?? 0) > INFREQUENT_INTERVAL_MS;
-  const overdueMs = allowedDelayMs(foundJob) + 1000;
-  // Find the first scheduled time after `now - overdueMs`. Looking back this far catches a scheduled time that just
+  const overdueAfterMs = allowedDelayMs(foundJob) + 1000;
+  // Find the first scheduled time after `now - overdueAfterMs`. Looking back this far catches a scheduled time that just
   // passed but isn't overdue yet.
-  const dueAt = jobStatus({ ...foundJob, now: foundJob.now - overdueMs }).nextAt?.getTime();
+  const dueAt = jobStatus({ ...foundJob, now: foundJob.now - overdueAfterMs }).nextAt?.getTime();
   return {
     job,
     state,
@@ -164,7 +164,7 @@ function toJobSnapshot(foundJob: DecodedJob): JobSnapshot {
     error,
     checkAt:
       isInfrequent && !overdue && state !== "running" && dueAt
-        ? dueAt + overdueMs + Date.now() - foundJob.now
+        ? dueAt + overdueAfterMs + Date.now() - foundJob.now
         : undefined,
   };
 }

@@ -6,12 +6,12 @@ import { cachePerTenant } from "../instance/per-tenant-cache.ts";
 import { timeLimits } from "../instance/store-request-limits.ts";
 import { batchedLockStore, type TenantContext } from "../instance/tenant-context.ts";
 import { advanceScan, SCAN_STEP_INTERVALS, type ScanStatus } from "./database-scan.ts";
-import { addInspections, type HolderSelection } from "./inspect-locks.ts";
+import { addInspectionDetails, type HolderSelection } from "./inspect-locks.ts";
 import { MAX_INDEXED_LOCKS, pruneIndex, readIndex } from "./lock-index.ts";
 import type { LockSnapshot } from "./lock-snapshot.ts";
 
 /** Reading just one page of locks isn't enough, because the lock with the longest queue could be on another page. */
-export interface AllLocks {
+export interface LockInventory {
   readonly locks: readonly LockSnapshot[];
   readonly readAt: number;
   /** See {@link ScanStatus}. */
@@ -22,7 +22,7 @@ export interface AllLocks {
 }
 
 /** Database requests needed to read locks and jobs after the scan. */
-export const INVENTORY_READ_REQUESTS = 16;
+export const REQUESTS_PER_INVENTORY_READ = 16;
 const NAMES_PER_REQUEST = 10_000;
 /** An MGET is billed as one command, but blocks the server while it runs. */
 const NAMES_PER_MGET = 1000;
@@ -37,7 +37,7 @@ const MAX_UNCACHED_LOCKS = 200;
 
 export const readLocksCached = /* @__PURE__ */ cachePerTenant(
   async (context) => {
-    const scan = await advanceScan(context, SCAN_STEP_INTERVALS.viewer, INVENTORY_READ_REQUESTS);
+    const scan = await advanceScan(context, SCAN_STEP_INTERVALS.viewer, REQUESTS_PER_INVENTORY_READ);
     return { ...(await readLocks(context, scan, "ending first")), scan };
   },
   ({ locks }) => (locks.length > MAX_UNCACHED_LOCKS ? locks.length * CACHE_MS_PER_LOCK : 0),
@@ -47,7 +47,7 @@ export async function readLocks(
   context: TenantContext,
   scan: ScanStatus,
   holderSelection: HolderSelection,
-): Promise<AllLocks> {
+): Promise<LockInventory> {
   const readAt = Date.now();
   const lockIndex = scan.exact ? undefined : await readIndex(context);
   const names = [...(lockIndex?.keys() ?? scan.exact?.get(context.tenant)?.locks ?? [])];
@@ -61,7 +61,7 @@ export async function readLocks(
   const locksInUse = existingLocks.filter(({ holders, waiting }) => holders > 0 || waiting > 0);
   const canPruneIndex = lockIndex !== undefined && readCount === names.length;
   const [locks] = await Promise.all([
-    addInspections(context, locksInUse, holderSelection),
+    addInspectionDetails(context, locksInUse, holderSelection),
     // Prune only names that have no record. A released lock keeps its record for a minute. If pruning fails, the next
     // reader can do it.
     canPruneIndex &&
@@ -79,10 +79,10 @@ export async function readLocks(
 
 /** Reads the named locks, omitting those that don't exist. */
 export function readNamedLocks(context: TenantContext, names: readonly string[]): Promise<LockSnapshot[]> {
-  return (context.service.nodes ? readFromNodes : readRecords)(context, names);
+  return (context.service.nodes ? readFromNodes : readLockRecords)(context, names);
 }
 
-async function readRecords(context: TenantContext, names: readonly string[]): Promise<LockSnapshot[]> {
+async function readLockRecords(context: TenantContext, names: readonly string[]): Promise<LockSnapshot[]> {
   const namespace = context.service.namespaceOf(context);
   const keys = names.map((name) => buildLockKeys(namespace, name)[0] ?? "");
   const pipeline = context.db.redis.pipeline().time();
@@ -95,24 +95,27 @@ async function readRecords(context: TenantContext, names: readonly string[]): Pr
   return batches.flat().flatMap((recordText, i) => {
     try {
       const lock = readRecord(namespace, keys[i] ?? "", recordText ?? "", serverNow);
-      return lock ? [toLocalTime(lock, clockOffsetMs)] : [];
+      return lock ? [withServiceTimes(lock, clockOffsetMs)] : [];
     } catch {
       return []; // This value isn't a valid lock record. Skip it, so the other locks are still returned.
     }
   });
 }
 
-function toLocalTime({ holder, waitingSince, ...lock }: RecordedLock, clockOffsetMs: number): LockSnapshot {
-  const toLocal = (at: number | undefined) => (at === undefined ? undefined : at + clockOffsetMs);
+function withServiceTimes(
+  { holder, waitingSince, ...lock }: RecordedLock,
+  clockOffsetMs: number,
+): LockSnapshot {
+  const toServiceTime = (at: number | undefined) => (at === undefined ? undefined : at + clockOffsetMs);
   return {
     ...lock,
-    waitingSince: toLocal(waitingSince),
+    waitingSince: toServiceTime(waitingSince),
     joinedAt: waitingSince,
     holder: holder && {
       ...holder,
       hash: undefined,
       since: Math.floor(holder.fence / 1000) + clockOffsetMs,
-      renewedAt: toLocal(holder.renewedAt),
+      renewedAt: toServiceTime(holder.renewedAt),
       expiresAt: holder.expiresAt + clockOffsetMs,
     },
   };
@@ -126,16 +129,16 @@ async function readFromNodes(context: TenantContext, names: readonly string[]): 
     listNamedLocks(store, namespace, batch, timeLimits()),
   );
   return (await Promise.all(batches)).flat().map(({ serverNow, holder, ...lock }) => {
-    const toLocal = (at: number) => Math.floor(at + Date.now() - serverNow);
+    const toServiceTime = (at: number) => Math.floor(at + Date.now() - serverNow);
     return {
       ...lock,
       waitingSince: undefined,
       holder: holder && {
         ...holder,
         attempt: undefined,
-        since: toLocal(holder.since),
-        renewedAt: holder.renewedAt && toLocal(holder.renewedAt),
-        expiresAt: toLocal(holder.expiresAt),
+        since: toServiceTime(holder.since),
+        renewedAt: holder.renewedAt && toServiceTime(holder.renewedAt),
+        expiresAt: toServiceTime(holder.expiresAt),
       },
     };
   });

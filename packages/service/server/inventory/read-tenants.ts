@@ -1,5 +1,5 @@
 import { awaitReply } from "../instance/database-replies.ts";
-import { sharedKeys, type TenantContext } from "../instance/tenant-context.ts";
+import { crossTenantKeys, type TenantContext } from "../instance/tenant-context.ts";
 import type { ScanStatus } from "./database-scan.ts";
 
 /** Maximum tenants in metrics and alerts, since Prometheus can't handle unlimited series. */
@@ -27,7 +27,7 @@ export async function readTenants(
     count: MAX_TENANTS + 1,
   } as const;
   const namesAndScores = await awaitReply(
-    db.redis.zrange<string[]>(sharedKeys(service).tenants, "+inf", activeSince, rangeOptions),
+    db.redis.zrange<string[]>(crossTenantKeys(service).tenants, "+inf", activeSince, rangeOptions),
   );
   const activeAt = new Map<string, number>();
   for (let i = 0; i < namesAndScores.length; i += 2)

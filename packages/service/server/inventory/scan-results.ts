@@ -7,7 +7,7 @@ import { awaitReply } from "../instance/database-replies.ts";
 import type { Service } from "../instance/service-state.ts";
 import { timeLimits } from "../instance/store-request-limits.ts";
 import { forTenant, type TenantContext } from "../instance/tenant-context.ts";
-import { addFoundNames, addTenants } from "./lock-index.ts";
+import { addDiscoveredNames, addTenants } from "./lock-index.ts";
 
 /** Lock and job names found by a scan, by tenant. The operator's are under `undefined`. */
 export type NamesByTenant = ReadonlyMap<
@@ -39,15 +39,18 @@ export function groupKeysByTenant({ options }: Service, keys: readonly string[])
 export async function storeScanResults(context: TenantContext, namesByTenant: NamesByTenant): Promise<void> {
   const tenants = [...namesByTenant.keys()].filter((tenant) => tenant !== undefined);
   const nameWrites = [...namesByTenant].flatMap(([tenant, { locks, jobs }]) => {
-    const tenantScope = forTenant(context, tenant);
-    return [addFoundNames(tenantScope, [...locks]), addToJobList(tenantScope, [...jobs])];
+    const contextForTenant = forTenant(context, tenant);
+    return [addDiscoveredNames(contextForTenant, [...locks]), addToJobList(contextForTenant, [...jobs])];
   });
-  const tenantListWrite = tenants.length > 0 && addFoundTenants(context, tenants);
+  const tenantListWrite = tenants.length > 0 && addDiscoveredTenants(context, tenants);
   await Promise.all([tenantListWrite, ...nameWrites]);
 }
 
 /** Adds these tenants to the tenant list, so metrics and alerts keep covering them. */
-export async function addFoundTenants(context: TenantContext, tenants: readonly string[]): Promise<void> {
+export async function addDiscoveredTenants(
+  context: TenantContext,
+  tenants: readonly string[],
+): Promise<void> {
   await awaitReply(addTenants(context, tenants, Date.now() - TENANT_BACKDATE_MS));
 }
 

@@ -6,7 +6,7 @@ import { explainKey } from "@holdfast/sdk/internal";
 import { createOnce } from "@holdfast/sdk/once";
 import { expect, test } from "vitest";
 import type { CreatedKey, Scope } from "../../protocol/index.ts";
-import { lockApp, sendAndWait, testService } from "../test-service.ts";
+import { createTestLockApp, sendAndWait, testService } from "../test-service.ts";
 
 const service = testService();
 const PRIVATE = "elm-street";
@@ -14,7 +14,7 @@ const answer = (status = 200) => new Response(PRIVATE, { status, headers: { loca
 
 async function shop(handler: () => Response) {
   const options = service.options();
-  const { app, call } = lockApp(options);
+  const { app, call } = createTestLockApp(options);
   const connection = { store: restStore(options.redis), namespace: options.namespace };
   const wrapped = idempotent((_request: Request) => handler(), { ...connection, maxAnswerBytes: 1024 });
   const headers = { authorization: "Bearer ann", "idempotency-key": "order-7" };

@@ -4,7 +4,7 @@ import { canReadResponses } from "../accounts/permissions.ts";
 import { timeLimits } from "../instance/store-request-limits.ts";
 import type { Principal } from "../options/options.ts";
 
-type ReadRecords = CronCommands["look"];
+type ReadTaskRecords = CronCommands["look"];
 
 /**
  * Reads the records for one job or `once` key.
@@ -15,22 +15,25 @@ type ReadRecords = CronCommands["look"];
  * A request for details without results also gets the outline. The dashboard uses it to show what a retry would
  * receive, without loading the response.
  */
-export async function readRecordsAs(
+export async function readRecordsForPrincipal(
   principal: Principal,
   commands: CronCommands,
-  request: Parameters<ReadRecords>[0],
-): ReturnType<ReadRecords> {
-  const requestKey = request.tasks.flatMap((task) => ("once" in task ? task.once : [])).find(mayBeRequestKey);
-  const shouldOutlineResponse = request.results ? !canReadResponses(principal) : request.details;
-  if (requestKey === undefined || !shouldOutlineResponse) return commands.look(request, timeLimits());
+  request: Parameters<ReadTaskRecords>[0],
+): ReturnType<ReadTaskRecords> {
+  const idempotentRequestKey = request.tasks
+    .flatMap((task) => ("once" in task ? task.once : []))
+    .find(mayBeRequestKey);
+  const shouldSummarizeResponse = request.results ? !canReadResponses(principal) : request.details;
+  if (idempotentRequestKey === undefined || !shouldSummarizeResponse)
+    return commands.look(request, timeLimits());
 
   const reply = await commands.look({ ...request, results: true }, timeLimits());
   // Replace the result regardless of the record's state, because the record may still hold an earlier attempt's result.
-  const records = reply.records.map((record) => {
-    if (!record) return record;
-    const responseOutline = summarizeResponse(requestKey, record.result);
-    if (responseOutline) return { ...record, result: JSON.stringify(responseOutline) };
-    return request.results ? record : { ...record, result: null };
+  const records = reply.records.map((taskRecord) => {
+    if (!taskRecord) return taskRecord;
+    const responseSummary = summarizeResponse(idempotentRequestKey, taskRecord.result);
+    if (responseSummary) return { ...taskRecord, result: JSON.stringify(responseSummary) };
+    return request.results ? taskRecord : { ...taskRecord, result: null };
   });
   return { ...reply, records };
 }

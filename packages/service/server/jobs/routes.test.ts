@@ -8,13 +8,13 @@ import type {
   RunAgainAnswer,
   StuckBody,
 } from "../../protocol/index.ts";
-import { lockApp, testService } from "../test-service.ts";
+import { createTestLockApp, testService } from "../test-service.ts";
 
 const service = testService();
 
 test("POST /v1/jobs/{job}/again reopens an occurrence that ran out of attempts, but not one that succeeded", async () => {
   const options = service.options();
-  const app = lockApp(options);
+  const app = createTestLockApp(options);
   const cron = createCron({ store: restStore(options.redis), namespace: options.namespace });
   let isBroken = true;
   const deliver = () =>
@@ -50,7 +50,7 @@ const HOUR = 3_600_000;
 
 test("the job history lists missed runs, and agrees with /v1/jobs and /v1/stuck on state and error", async () => {
   const options = service.options();
-  const app = lockApp(options);
+  const app = createTestLockApp(options);
   const cron = createCron({ store: restStore(options.redis), namespace: options.namespace });
   const latest = Math.floor((Date.now() - 60_000) / HOUR) * HOUR;
   const run = (back: number, work: () => void) => {

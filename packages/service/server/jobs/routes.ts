@@ -6,12 +6,12 @@ import { recordAuditEntry } from "../accounts/audit-log.ts";
 import { canAccessName, checkName } from "../accounts/permissions.ts";
 import { awaitReply } from "../instance/database-replies.ts";
 import type { Handlers, ServiceContext } from "../instance/handler-types.ts";
-import { createRunLockInspector } from "../instance/job-lock-inspector.ts";
+import { createJobLockInspector } from "../instance/job-lock-inspector.ts";
 import { timeLimits } from "../instance/store-request-limits.ts";
 import { tenantContext } from "../instance/tenant-context.ts";
 import { recordLocksInUse } from "../locks/record-usage.ts";
 import { validationProblem } from "../problem-response.ts";
-import { readRecordsAs } from "./read-task-records.ts";
+import { readRecordsForPrincipal } from "./read-task-records.ts";
 
 /** An API key can use a task if its prefixes allow the task's lock name (`cron:<job>…`, `once:<key>`). */
 export const jobHandlers = {
@@ -51,20 +51,23 @@ export const jobHandlers = {
     const jobs = tasks.map((task) => JSON.stringify("once" in task ? [task.once] : task.job));
     if (new Set(jobs).size > 1)
       throw validationProblem([{ field: "tasks", detail: "must all belong to the same job." }]);
-    return c.json(await readRecordsAs(c.var.principal, cronCommands(c), { tasks, results, details }), 200);
+    return c.json(
+      await readRecordsForPrincipal(c.var.principal, cronCommands(c), { tasks, results, details }),
+      200,
+    );
   },
   job: async (c, { params: { job }, query: { limit } }) => {
-    checkName(c, jobPrefix(job));
+    checkName(c, jobLockPrefix(job));
     const history = await cronCommands(c).history({ job, limit }, timeLimits());
     const runs = history.runs.slice(0, limit);
     // Only report missed times since the oldest listed run. `history` also has some older runs, fetched for the status,
     // but the runs in between weren't read and would look missed.
-    const listedSince = runs.at(-1)?.scheduledAt ?? runs.at(-1)?.startedAt ?? 0;
+    const oldestListedRunAt = runs.at(-1)?.scheduledAt ?? runs.at(-1)?.startedAt ?? 0;
     const missed = missedTimes(history)
       .map(Number)
-      .filter((at) => at > listedSince);
+      .filter((at) => at > oldestListedRunAt);
     return c.json(
-      { ...history, ...describeStatus({ job, ...history }), missed, runs } as JobHistoryBody,
+      { ...history, ...describeJobStatus({ job, ...history }), missed, runs } as JobHistoryBody,
       200,
     );
   },
@@ -73,17 +76,17 @@ export const jobHandlers = {
       { prefix, cursor, limit },
       timeLimits(),
     );
-    const jobs = page.jobs.filter(({ job }) => canAccessName(c.get("principal"), jobPrefix(job)));
+    const jobs = page.jobs.filter(({ job }) => canAccessName(c.get("principal"), jobLockPrefix(job)));
     const response = {
-      jobs: jobs.map((job) => ({ ...job, ...describeStatus(job) })),
+      jobs: jobs.map((job) => ({ ...job, ...describeJobStatus(job) })),
       ...(page.cursor !== "0" && { cursor: page.cursor }),
     };
     return c.json(response as JobPageBody, 200);
   },
   removeJob: async (c, { params: { job } }) => {
-    checkName(c, jobPrefix(job));
+    checkName(c, jobLockPrefix(job));
     const removed = (await cronCommands(c).removeJob?.({ job }, timeLimits())) ?? false;
-    if (removed) recordAuditEntry(c, { action: "job-removed", target: jobPrefix(job) });
+    if (removed) recordAuditEntry(c, { action: "job-removed", target: jobLockPrefix(job) });
     // Clear the job cache, or alerts and metrics will show the job until their next full read. Errors are ignored,
     // because that full read drops the job anyway.
     const { db, keys } = tenantContext(c);
@@ -107,15 +110,15 @@ export const jobHandlers = {
 
 function cronCommands(c: ServiceContext, store: Store = c.var.service.store): CronCommands {
   const { service, principal } = c.var;
-  return storeCommands(store, service.namespaceOf(principal), createRunLockInspector(tenantContext(c)));
+  return storeCommands(store, service.namespaceOf(principal), createJobLockInspector(tenantContext(c)));
 }
 
-function describeStatus(history: Parameters<typeof jobStatus>[0]) {
+function describeJobStatus(history: Parameters<typeof jobStatus>[0]) {
   const { nextAt, overdue, state, error } = jobStatus(history);
   return { nextAt: nextAt?.getTime() ?? null, overdue, state, error };
 }
 
-function jobPrefix(job: string): string {
+function jobLockPrefix(job: string): string {
   return taskLock({ job, occurrence: "" });
 }
 

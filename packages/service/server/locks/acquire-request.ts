@@ -35,17 +35,17 @@ type TryAcquireReply =
 export type LockBusyReply = Extract<AcquireReply, { status: "held" | "full" | "queued" }>;
 
 export function singleLockRequest(name: string, body: AcquireBody): LockRequest {
-  const target = toTarget(name, body);
+  const lockTarget = toLockTarget(name, body);
   const { kind, permits = 1, weight = 1, inQueue, steal: steals, maxWaiters, fair } = body;
   return {
     body,
-    targets: [target],
+    targets: [lockTarget],
     inQueue,
     steals,
     maxWaiters,
     async tryOnce(commands, claim, runOptions) {
       const reply = await commands.acquire(
-        target,
+        lockTarget,
         claim,
         toAttemptTerms(body),
         toAcquireMode(body),
@@ -77,13 +77,13 @@ export function multiLockRequest(body: AcquireAllBody): LockRequest {
   };
 }
 
-function toTarget(name: string, { kind, permits = 1, weight = 1 }: AcquireBody): Target {
+function toLockTarget(name: string, { kind, permits = 1, weight = 1 }: AcquireBody): Target {
   if (kind === "mutex") return mutex(name);
   if (kind === "semaphore") return { name, kind, capacity: permits, weight, mode: "shared" };
-  const baseTarget = { name, kind: "readwrite", capacity: READ_WRITE_CAPACITY } as const;
+  const readWriteFields = { name, kind: "readwrite", capacity: READ_WRITE_CAPACITY } as const;
   return kind === "read"
-    ? { ...baseTarget, weight: 1, mode: "shared" }
-    : { ...baseTarget, weight: READ_WRITE_CAPACITY, mode: "exclusive" };
+    ? { ...readWriteFields, weight: 1, mode: "shared" }
+    : { ...readWriteFields, weight: READ_WRITE_CAPACITY, mode: "exclusive" };
 }
 
 /**

@@ -2,7 +2,7 @@ import { HoldfastError, type LockTimeoutError } from "@holdfast/sdk";
 import type { Claim } from "@holdfast/sdk/commands";
 import type { LeaseBody } from "../../protocol/index.ts";
 import type { EventInput } from "../history/record-events.ts";
-import { heldProblem } from "../instance/error-to-problem.ts";
+import { lockHeldProblem } from "../instance/error-to-problem.ts";
 import type { Problem } from "../problem-response.ts";
 import type { LockBusyReply, LockRequest } from "./acquire-request.ts";
 
@@ -24,7 +24,7 @@ export interface Granted extends Grant {
   readonly before?: readonly EventInput[];
 }
 
-export function leaseBody(grant: Grant & Pick<LeaseBody, "mode" | "ttlMs">): LeaseBody {
+export function toLeaseBody(grant: Grant & Pick<LeaseBody, "mode" | "ttlMs">): LeaseBody {
   const { rows, claim, mode, ttlMs, remainingMs, waitedMs = 0, storeTime } = grant;
   const fences = rows.map(({ fence }) => fence);
   return {
@@ -51,20 +51,20 @@ export function lockBusyProblem(
   const { name } = request.targets[blocked] ?? request.targets[0];
   const quotedName = JSON.stringify(name);
   const retryHint = request.inQueue && retryInMs !== undefined && { retryInMs };
-  const extraMembers = { ...retryHint, storeTime, ...blockedIndexField(request, name) };
+  const extraBodyFields = { ...retryHint, storeTime, ...blockedIndexField(request, name) };
   const waitState = { freeInMs, heldForMs, position: 0 };
   if (status === "full")
-    return heldProblem(
+    return lockHeldProblem(
       "queue-full",
       `${place} other callers are already waiting for ${quotedName}.`,
       waitState,
-      extraMembers,
+      extraBodyFields,
     );
-  return heldProblem(
+  return lockHeldProblem(
     "held",
     `${quotedName} is not free; it was last granted ${heldForMs} ms ago.`,
     waitState,
-    extraMembers,
+    extraBodyFields,
   );
 }
 
@@ -75,8 +75,8 @@ export function waitTimeoutProblem(
 ): Problem {
   const isQueueFull =
     request.maxWaiters !== undefined && error.position === 0 && error.waitedMs < request.body.waitMs;
-  const extraMembers = { storeTime, ...blockedIndexField(request, error.lock) };
-  return heldProblem(isQueueFull ? "queue-full" : "held", error.message, error, extraMembers);
+  const extraBodyFields = { storeTime, ...blockedIndexField(request, error.lock) };
+  return lockHeldProblem(isQueueFull ? "queue-full" : "held", error.message, error, extraBodyFields);
 }
 
 function blockedIndexField({ body }: LockRequest, name: string) {

@@ -10,18 +10,18 @@ import type { Granted } from "./acquire-responses.ts";
 import { attemptEndedError, waitTimeoutProblem } from "./acquire-responses.ts";
 import { hasAttemptId } from "./attempt-claims.ts";
 import { recordCaller } from "./caller-records.ts";
-import { clientClosedResponse, unlessStopping } from "./deliver-lease.ts";
-import { createWaitingLocks } from "./store-connection.ts";
+import { clientClosedResponse, rejectOnShutdown } from "./deliver-lease.ts";
+import { createWaitingLockClient } from "./store-connection.ts";
 
 /**
- * @param callerRecorded - Resolves once the caller is recorded, if recording has started.
+ * @param pendingCallerWrite - Resolves once the caller is recorded, if recording has started.
  * @returns the grant, or an empty response if the client disconnected.
  */
 export async function acquireWithWait(
   c: ServiceContext,
   request: LockRequest,
   { attempt, owner }: Claim,
-  callerRecorded: Promise<void> | undefined,
+  pendingCallerWrite: Promise<void> | undefined,
 ): Promise<Granted | Response> {
   const { body, targets } = request;
   const { ttlMs, waitMs, metadata, lockDelayMs, claimMs } = body;
@@ -30,10 +30,10 @@ export async function acquireWithWait(
   const disconnectSignal = clientHasAttemptId ? undefined : c.req.raw.signal;
   const cancelController = new AbortController();
   let wasContended = false;
-  const { locks, storeTime } = createWaitingLocks(c, owner, ({ type }) => {
+  const { locks, storeTime } = createWaitingLockClient(c, owner, ({ type }) => {
     if (type !== "contended") return;
     wasContended = true;
-    if (!callerRecorded) void recordCaller(c, attempt, request);
+    if (!pendingCallerWrite) void recordCaller(c, attempt, request);
   });
   const elapsedMs = () => Math.floor(performance.now() - c.get("arrivedAt"));
   const contendedMs = () => (wasContended ? elapsedMs() : 0);
@@ -58,7 +58,7 @@ export async function acquireWithWait(
   // The runtime may end the request after a disconnect. Keep the acquire running so it can finish its cleanup.
   inBackground(c)(pendingAcquire);
   try {
-    const lease = (await unlessStopping(c, pendingAcquire)) as HeldLease;
+    const lease = (await rejectOnShutdown(c, pendingAcquire)) as HeldLease;
     const remainingMs = lease.remainingMs();
     // The service's caller owns the lease from here on.
     lease.leaseState.finish();
@@ -91,5 +91,8 @@ export async function acquireWithWait(
 /** The SDK sorts the names, so restore the request's order. */
 function listFences({ targets }: LockRequest, lease: Lease): Granted["rows"] {
   const { name, names = [name], fence, fences = [fence] } = lease.toJSON();
-  return targets.map((target) => ({ name: target.name, fence: fences[names.indexOf(target.name)] ?? fence }));
+  return targets.map((lockTarget) => ({
+    name: lockTarget.name,
+    fence: fences[names.indexOf(lockTarget.name)] ?? fence,
+  }));
 }

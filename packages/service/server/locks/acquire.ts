@@ -13,7 +13,7 @@ import {
   singleLockRequest,
   toAttemptTerms,
 } from "./acquire-request.ts";
-import { attemptEndedError, leaseBody } from "./acquire-responses.ts";
+import { attemptEndedError, toLeaseBody } from "./acquire-responses.ts";
 import { acquireWithWait } from "./acquire-with-wait.ts";
 import { hasAttemptId, newClaim, requireFullClaim } from "./attempt-claims.ts";
 import { extendCallerRecord, recordCaller } from "./caller-records.ts";
@@ -47,17 +47,17 @@ async function acquireAndRespond(c: ServiceContext, request: LockRequest, claim:
   const [{ name, kind, mode }] = targets;
   const clientHasAttemptId = hasAttemptId(c, body);
   const shouldRecordCaller = c.var.principal.via === "jwt" || request.steals;
-  const callerRecorded = shouldRecordCaller ? recordCaller(c, claim.attempt, request) : undefined;
+  const pendingCallerWrite = shouldRecordCaller ? recordCaller(c, claim.attempt, request) : undefined;
   // `acquireImmediately` returns undefined for locks in different hash slots. `acquireWithWait` then acquires them one
   // at a time.
   const immediateResult = shouldWait
     ? undefined
-    : await acquireImmediately(c, request, claim, callerRecorded);
-  const granted = immediateResult ?? (await acquireWithWait(c, request, claim, callerRecorded));
-  if (granted instanceof Response) return granted;
+    : await acquireImmediately(c, request, claim, pendingCallerWrite);
+  const acquireResult = immediateResult ?? (await acquireWithWait(c, request, claim, pendingCallerWrite));
+  if (acquireResult instanceof Response) return acquireResult;
   // Finish recording the caller before responding. Watchers need that record to identify the holder, and so does a
   // server that checks who holds the lock before it accepts a save.
-  await callerRecorded;
+  await pendingCallerWrite;
 
   const { ttlMs } = body;
   const {
@@ -65,22 +65,22 @@ async function acquireAndRespond(c: ServiceContext, request: LockRequest, claim:
     claim: grantedClaim,
     remainingMs,
     contendedMs: waitedMs,
-    before: brokenEvents = [],
-  } = granted;
+    before: stolenLeaseEvents = [],
+  } = acquireResult;
   if (remainingMs <= 0) throw attemptEndedError(name, clientHasAttemptId);
   // Refresh the caller record in two cases. If the request waited, the database may have lost the record in the
   // meantime. If a retry returned a lease that has been extended, the record has to last longer too.
   if ((!immediateResult && waitedMs > 0) || remainingMs > ttlMs)
     await extendCallerRecord(c, claim.attempt, remainingMs);
-  if (brokenEvents.length > 0) recordAuditEntry(c, { action: "lock-stolen", target: name });
+  if (stolenLeaseEvents.length > 0) recordAuditEntry(c, { action: "lock-stolen", target: name });
 
-  const lease = leaseBody({ ...granted, mode, ttlMs, remainingMs });
+  const lease = toLeaseBody({ ...acquireResult, mode, ttlMs, remainingMs });
   const { attempt } = claim;
   const { expiresAt } = lease;
   const holderName = displayNameFromMetadata(body.metadata);
   const eventsOfType = (type: "acquired" | "withdrawn") =>
     rows.map((row) => ({ ...row, type, kind, mode, attempt, holderName, expiresAt, waitedMs }));
-  recordEvents(c, [...brokenEvents, ...eventsOfType("acquired")]);
+  recordEvents(c, [...stolenLeaseEvents, ...eventsOfType("acquired")]);
   recordGrantUsage(
     c,
     rows.map((row) => row.name),

@@ -3,7 +3,7 @@ import { hash } from "@holdfast/sdk/internal";
 import { base64url } from "jose";
 import { token } from "../../protocol/index.ts";
 import type { ServiceContext } from "../instance/handler-types.ts";
-import { clientOwner } from "../instance/quorum-nodes.ts";
+import { stripRetrySuffix } from "../instance/quorum-nodes.ts";
 import { isElectionAttempt } from "../inventory/lock-snapshot.ts";
 import type { Principal } from "../options/options.ts";
 import { validationProblem } from "../problem-response.ts";
@@ -12,19 +12,19 @@ import { parseOrThrow } from "../validate-input.ts";
 
 /** A claim consists of the secret owner token and the attempt ID, which is bound to the principal. */
 
-interface ClaimInput {
+interface OwnerAndAttemptId {
   readonly owner?: string | undefined;
   readonly attemptId?: string | undefined;
 }
 
-export async function newClaim(c: ServiceContext, input: ClaimInput): Promise<Claim> {
+export async function newClaim(c: ServiceContext, input: OwnerAndAttemptId): Promise<Claim> {
   const { owner = randomToken() } = input;
   const attemptId = reconcileAttemptIds(input.attemptId, idempotencyKey(c)) ?? owner;
-  return { attempt: await bindAttemptId(c.get("principal"), attemptId), owner };
+  return { attempt: await scopeAttemptToPrincipal(c.get("principal"), attemptId), owner };
 }
 
 /** For clients that retry and cancel requests. These clients must send both the attempt ID and the owner token. */
-export async function requireFullClaim(c: ServiceContext, input: ClaimInput): Promise<Claim> {
+export async function requireFullClaim(c: ServiceContext, input: OwnerAndAttemptId): Promise<Claim> {
   const missingFields = [
     ...(hasAttemptId(c, input) ? [] : ["attemptId"]),
     ...(input.owner === undefined ? ["owner"] : []),
@@ -40,11 +40,13 @@ export async function claimForHeldLease(
   { owner, attemptId }: { readonly owner: string; readonly attemptId?: string | undefined },
 ): Promise<Claim> {
   const { principal, service } = c.var;
-  const attempt = attemptId ?? (service.nodes ? clientOwner(owner) : owner);
+  const attempt = attemptId ?? (service.nodes ? stripRetrySuffix(owner) : owner);
   // Accept an already bound ID as is, even if another principal acquired the lease. The ID and owner token together
   // grant access to it.
   return {
-    attempt: BOUND_ATTEMPT_PATTERN.test(attempt) ? attempt : await bindAttemptId(principal, attempt),
+    attempt: SCOPED_ATTEMPT_ID_PATTERN.test(attempt)
+      ? attempt
+      : await scopeAttemptToPrincipal(principal, attempt),
     owner,
   };
 }
@@ -54,11 +56,11 @@ export async function claimForHeldLease(
  * idempotent.
  */
 export async function operationAttemptId(c: ServiceContext, attemptId: string | undefined): Promise<string> {
-  return attemptId === undefined ? randomToken() : bindAttemptId(c.get("principal"), attemptId);
+  return attemptId === undefined ? randomToken() : scopeAttemptToPrincipal(c.get("principal"), attemptId);
 }
 
 /** Whether the client can retry and get the same lease. */
-export function hasAttemptId(c: ServiceContext, { attemptId }: ClaimInput): boolean {
+export function hasAttemptId(c: ServiceContext, { attemptId }: OwnerAndAttemptId): boolean {
   return attemptId !== undefined || c.req.header("idempotency-key") !== undefined;
 }
 
@@ -87,13 +89,13 @@ function reconcileAttemptIds(
  * principal's lease. Responses contain the bound ID, `hf.<principal>.<attempt>`, which isn't secret. Only the
  * operator's IDs are stored unchanged.
  */
-const BOUND_ATTEMPT_PATTERN = /^hf\.[\w-]{16}\.[\w-]{22}$/;
+const SCOPED_ATTEMPT_ID_PATTERN = /^hf\.[\w-]{16}\.[\w-]{22}$/;
 
 /** Binds an attempt ID to the principal, for requests that need no owner token (acquire, withdraw, count down). */
-async function bindAttemptId(principal: Principal, attemptId: string): Promise<string> {
+async function scopeAttemptToPrincipal(principal: Principal, attemptId: string): Promise<string> {
   if (principal.via === "operator") return attemptId;
-  const prefix = await attemptPrefix(principal);
-  if (!BOUND_ATTEMPT_PATTERN.test(attemptId))
+  const prefix = await attemptIdPrefix(principal);
+  if (!SCOPED_ATTEMPT_ID_PATTERN.test(attemptId))
     return (
       prefix +
       (isElectionAttempt(attemptId)
@@ -105,15 +107,15 @@ async function bindAttemptId(principal: Principal, attemptId: string): Promise<s
 }
 
 /** Whether a user or API key made the attempt, rather than the operator or an SDK. */
-export function isBoundAttempt(attempt: string): boolean {
-  return BOUND_ATTEMPT_PATTERN.test(attempt);
+export function isPrincipalScopedAttempt(attempt: string): boolean {
+  return SCOPED_ATTEMPT_ID_PATTERN.test(attempt);
 }
 
 export async function isOwnAttempt(principal: Principal, attempt: string): Promise<boolean> {
-  return attempt.startsWith(await attemptPrefix(principal));
+  return attempt.startsWith(await attemptIdPrefix(principal));
 }
 
-async function attemptPrefix({ via, tenant, id }: Principal): Promise<string> {
+async function attemptIdPrefix({ via, tenant, id }: Principal): Promise<string> {
   // JSON delimits the parts unambiguously.
   return `hf.${await shortHash(JSON.stringify([via, tenant ?? null, id]), 16)}.`;
 }

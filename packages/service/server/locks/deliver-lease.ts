@@ -68,17 +68,17 @@ function delayLastByte(
   });
 }
 
-export function stoppingProblem(): Problem {
+export function shuttingDownProblem(): Problem {
   const detail = "This instance is shutting down. Retry the request to reach another instance.";
   return new Problem("stopping", detail);
 }
 
-export async function unlessStopping<T>(c: ServiceContext, promise: Promise<T>): Promise<T> {
+export async function rejectOnShutdown<T>(c: ServiceContext, promise: Promise<T>): Promise<T> {
   const { stopping: signal } = c.get("options");
-  if (signal?.aborted) throw stoppingProblem();
+  if (signal?.aborted) throw shuttingDownProblem();
   let removeListener = () => {};
   const shutdownRejection = new Promise<never>((_, reject) => {
-    removeListener = onAbort(signal, () => reject(stoppingProblem()));
+    removeListener = onAbort(signal, () => reject(shuttingDownProblem()));
   });
   return Promise.race([promise, shutdownRejection]).finally(removeListener);
 }

@@ -22,7 +22,7 @@ export const breakLock: Handler<"break"> = async (
   { params: { name }, body: { reason, attemptId, holder, fence } },
 ) => {
   const attempt = await operationAttemptId(c, attemptId);
-  const isTargetHolder = (candidateHolder: Holder) =>
+  const isRequestedHolder = (candidateHolder: Holder) =>
     (holder === undefined || candidateHolder.hash === holder) &&
     (fence === undefined || candidateHolder.fence === fence);
   const targetsOneHolder = holder !== undefined || fence !== undefined;
@@ -30,7 +30,7 @@ export const breakLock: Handler<"break"> = async (
   // The store atomically checks that this holder still has the lock. Identify the holder by hash if possible, because
   // quorum nodes may have recorded different fencing tokens for it. The hash is just as precise.
   const holderSelector = targetsOneHolder
-    ? (holdersBefore.find(isTargetHolder)?.hash ?? fence?.toString() ?? holder)
+    ? (holdersBefore.find(isRequestedHolder)?.hash ?? fence?.toString() ?? holder)
     : undefined;
   const broken = await connectToLockStore(c).commands.forceRelease(
     name,
@@ -48,12 +48,12 @@ export const breakLock: Handler<"break"> = async (
   // Count only holders that are actually gone, because a retried request succeeds without revoking any more leases.
   const revokedHolders = holdersBefore.filter(
     (candidateHolder) =>
-      isTargetHolder(candidateHolder) && holdersAfter.every(({ hash }) => hash !== candidateHolder.hash),
+      isRequestedHolder(candidateHolder) && holdersAfter.every(({ hash }) => hash !== candidateHolder.hash),
   );
-  const recordsEachHolder = holdersBefore.length < MAX_HOLDER_EVENTS || targetsOneHolder;
+  const shouldRecordEachHolder = holdersBefore.length < MAX_HOLDER_EVENTS || targetsOneHolder;
   recordEvents(
     c,
-    recordsEachHolder
+    shouldRecordEachHolder
       ? await brokenLeaseEvents(c, name, revokedHolders, reason)
       : { type: "broken", name, reason },
   );
@@ -79,8 +79,12 @@ async function brokenLeaseEvents(
 }
 
 export const resize: Handler<"resize"> = async (c, { params: { name }, body: { permits, attemptId } }) => {
-  const target = { name, kind: "semaphore", capacity: permits, weight: 1, mode: "shared" } as const;
-  await connectToLockStore(c).commands.resize(target, await operationAttemptId(c, attemptId), timeLimits());
+  const semaphoreTarget = { name, kind: "semaphore", capacity: permits, weight: 1, mode: "shared" } as const;
+  await connectToLockStore(c).commands.resize(
+    semaphoreTarget,
+    await operationAttemptId(c, attemptId),
+    timeLimits(),
+  );
   recordAuditEntry(c, { action: "semaphore-resized", target: name });
   return c.body(null, 204);
 };

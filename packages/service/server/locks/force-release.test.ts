@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import type { BreakAnswer, HistoryBody, InspectionBody } from "../../protocol/index.ts";
-import { lockApp, testService } from "../test-service.ts";
+import { createTestLockApp, testService } from "../test-service.ts";
 import { attemptHash } from "../tokens-and-hashes.ts";
 
 const service = testService();
 
 test("a force-release with a fencing token ends only that lease, not the next holder's", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   const shown = await app.acquire("a", { metadata: { host: "build-1" } });
   await app.call("POST", "/v1/locks/a/release", { owner: shown.owner });
   const next = await app.acquire("a", { metadata: { host: "build-2" } });
@@ -32,7 +32,7 @@ test("a force-release with a fencing token ends only that lease, not the next ho
 });
 
 test("a force-release can end one or all leases of a semaphore, and each event names the holder", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   for (const host of ["build-1", "build-2", "build-3"])
     await app.acquire("pool", {
       kind: "semaphore",

@@ -5,15 +5,15 @@ import { readActors } from "../history/held-leases.ts";
 import type { Handler, ServiceContext } from "../instance/handler-types.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
 import { tenantContext } from "../instance/tenant-context.ts";
-import type { CheckedIssuer } from "../options/jwt-issuers.ts";
+import type { ValidatedIssuer } from "../options/jwt-issuers.ts";
 import { type Caller, readCallers } from "./caller-records.ts";
-import { createRequestLocks } from "./store-connection.ts";
+import { createLocksForRequest } from "./store-connection.ts";
 
 /** Reads lock state. Times use this service's clock. */
 
 /** `GET /v1/locks/{name}`. Holders are identified by their attempt hash. */
 export const inspect: Handler<"inspect"> = async (c, { params: { name } }) => {
-  const [body] = await toInspectionBodies(tenantContext(c), [await createRequestLocks(c).inspect(name)]);
+  const [body] = await toInspectionBodies(tenantContext(c), [await createLocksForRequest(c).inspect(name)]);
   return c.json(body, 200);
 };
 
@@ -22,9 +22,9 @@ export async function toInspectionBodies(
   locks: readonly Inspection[],
 ): Promise<InspectionBody[]> {
   const asOf = Date.now();
-  const heldNames = locks.filter((lock) => lock.held).map(({ name }) => name);
+  const heldLockNames = locks.filter((lock) => lock.held).map(({ name }) => name);
   const [findActor, callers] = await Promise.all([
-    readActors(context, heldNames),
+    readActors(context, heldLockNames),
     findCallers(context, locks),
   ]);
   const issuers = listIssuers(context);
@@ -43,7 +43,7 @@ export async function toInspectionBodies(
   });
 }
 
-function listIssuers({ service, tenant }: TenantContext): CheckedIssuer[] {
+function listIssuers({ service, tenant }: TenantContext): ValidatedIssuer[] {
   return service.options.jwt.filter((issuer) =>
     (issuer.tenants ?? [issuer.tenant]).some((issuerTenant) => issuerTenant === tenant),
   );

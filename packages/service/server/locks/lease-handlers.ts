@@ -9,7 +9,7 @@ import { timeLimits } from "../instance/store-request-limits.ts";
 import { batchedLockStore, tenantContext } from "../instance/tenant-context.ts";
 import { Problem } from "../problem-response.ts";
 import { attemptHash } from "../tokens-and-hashes.ts";
-import { leaseBody } from "./acquire-responses.ts";
+import { toLeaseBody } from "./acquire-responses.ts";
 import { claimForHeldLease, operationAttemptId } from "./attempt-claims.ts";
 import { extendCallerRecord } from "./caller-records.ts";
 import { recordRenewals } from "./record-renewals.ts";
@@ -29,7 +29,7 @@ export const extend: Handler<"extend"> = async (c, { params: { name }, body }) =
   }
   await recordRenewals(c, [{ name, attempt: claim.attempt, remainingMs }]);
   void extendCallerRecord(c, claim.attempt, remainingMs);
-  const lease = leaseBody({
+  const lease = toLeaseBody({
     rows: [{ name, fence: leaseDetails.fence }],
     claim,
     mode: leaseDetails.mode,
@@ -38,7 +38,7 @@ export const extend: Handler<"extend"> = async (c, { params: { name }, body }) =
   });
   if (waitedMs !== undefined)
     recordEvents(c, {
-      ...wakeUpGrantEvent(name, claim, leaseDetails.fence, waitedMs),
+      ...acquiredOnWakeUpEvent(name, claim, leaseDetails.fence, waitedMs),
       mode: leaseDetails.mode,
       expiresAt: lease.expiresAt,
     });
@@ -85,7 +85,7 @@ async function releaseLeases(
     c,
     leases.flatMap(({ name, fence }) => [
       ...(waitedMs !== undefined && fence !== undefined
-        ? [wakeUpGrantEvent(name, claim, fence, waitedMs)]
+        ? [acquiredOnWakeUpEvent(name, claim, fence, waitedMs)]
         : []),
       { type: outcome, name, fence, attempt: claim.attempt } as const,
     ]),
@@ -94,7 +94,12 @@ async function releaseLeases(
 }
 
 /** The service only learns of a grant made through a wake-up when the holder later uses the lease. */
-function wakeUpGrantEvent(name: string, { attempt }: Claim, fence: number, waitedMs: number): EventInput {
+function acquiredOnWakeUpEvent(
+  name: string,
+  { attempt }: Claim,
+  fence: number,
+  waitedMs: number,
+): EventInput {
   return { type: "acquired", name, attempt, fence, waitedMs };
 }
 
@@ -135,13 +140,13 @@ export const extendAll: Handler<"extendAll"> = async (c, { body: { leases } }) =
     c,
     leasesToExtend.map(({ name, attempt }, i) => ({ name, attempt, remainingMs: remainingMs[i] ?? 0 })),
   );
-  const maxRemainingByAttempt = new Map<string, number>();
+  const maxRemainingMsByAttempt = new Map<string, number>();
   for (const [i, { attempt }] of leasesToExtend.entries())
-    maxRemainingByAttempt.set(
+    maxRemainingMsByAttempt.set(
       attempt,
-      Math.max(maxRemainingByAttempt.get(attempt) ?? 0, remainingMs[i] ?? 0),
+      Math.max(maxRemainingMsByAttempt.get(attempt) ?? 0, remainingMs[i] ?? 0),
     );
-  for (const [attempt, leaseRemainingMs] of maxRemainingByAttempt)
+  for (const [attempt, leaseRemainingMs] of maxRemainingMsByAttempt)
     if (leaseRemainingMs > 0) void extendCallerRecord(c, attempt, leaseRemainingMs);
   const now = Date.now();
   recordEvents(

@@ -23,8 +23,8 @@ export const LOCK_COMPARATORS: Readonly<
 };
 
 export async function toLockRows(context: TenantContext, locks: readonly LockSnapshot[]): Promise<LockRow[]> {
-  const heldNames = locks.filter(({ holder }) => holder !== undefined).map(({ name }) => name);
-  const findActor = await readActors(context, heldNames);
+  const heldLockNames = locks.filter(({ holder }) => holder !== undefined).map(({ name }) => name);
+  const findActor = await readActors(context, heldLockNames);
   return Promise.all(
     locks.map(async ({ holder, joinedAt: _joinedAt, ...row }) => {
       if (holder === undefined) return row;

@@ -1,7 +1,7 @@
 import { createLocks, restStore } from "@holdfast/sdk";
 import { expect, test } from "vitest";
 import type { LockPageBody } from "../../protocol/index.ts";
-import { expectProblem, lockApp, send, testService } from "../test-service.ts";
+import { createTestLockApp, expectProblem, send, testService } from "../test-service.ts";
 
 const service = testService();
 
@@ -11,7 +11,7 @@ async function startWith(names: readonly string[]) {
   const leases = await Promise.all(
     names.map((name) => locks.acquire(name, { ttlMs: 600_000, renew: false })),
   );
-  const { app, call } = lockApp(options);
+  const { app, call } = createTestLockApp(options);
   return { app, leases, list: (query: string) => call<LockPageBody>("GET", `/v1/locks?${query}`) };
 }
 

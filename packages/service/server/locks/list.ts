@@ -18,11 +18,11 @@ import { isSortedQuery, listSortedLocks } from "./sorted-list.ts";
 import { invalidCursorProblem, isNameCursor } from "./sorted-list-cursor.ts";
 
 /** How many requests each database needs to run one more scan and then read the locks. */
-const RESERVED_REQUESTS = 4;
+const RESERVED_REQUESTS_PER_DB = 4;
 const MAX_SCANNING_MS = 2000;
 const MAX_KEYS_PER_SCAN = 10_000;
 /** Maximum factor by which a scan's size grows. */
-const MAX_GROWTH_FACTOR = 8;
+const MAX_SCAN_GROWTH_FACTOR = 8;
 /** Keeps each script execution short. */
 const NAMES_PER_SCRIPT = 20;
 
@@ -71,19 +71,19 @@ async function scanPage(context: TenantContext, prefix: string, startCursor: str
   const namespace = context.service.namespaceOf(context);
   const names = new Set<string>();
   let cursor = startCursor;
-  let scanCount = limit;
+  let keysPerScan = limit;
   let scannedKeyCount = 0;
   const { db } = context;
   const deadline = Date.now() + MAX_SCANNING_MS;
   do {
-    const page = await listNames(store, namespace, { prefix, cursor, limit: scanCount }, timeLimits());
+    const page = await listNames(store, namespace, { prefix, cursor, limit: keysPerScan }, timeLimits());
     for (const name of page.names) names.add(name);
     cursor = page.cursor;
-    scannedKeyCount += scanCount;
+    scannedKeyCount += keysPerScan;
     if (cursor === "0" || names.size >= limit) break;
     const estimatedKeysNeeded = Math.ceil(((limit - names.size) * scannedKeyCount) / names.size);
-    scanCount = Math.min(estimatedKeysNeeded, scanCount * MAX_GROWTH_FACTOR, MAX_KEYS_PER_SCAN);
-  } while (Date.now() < deadline && db.hasRequestBudget(RESERVED_REQUESTS * db.lockStores.length));
+    keysPerScan = Math.min(estimatedKeysNeeded, keysPerScan * MAX_SCAN_GROWTH_FACTOR, MAX_KEYS_PER_SCAN);
+  } while (Date.now() < deadline && db.hasRequestBudget(RESERVED_REQUESTS_PER_DB * db.lockStores.length));
   return { names: [...names], cursor };
 }
 
@@ -99,16 +99,16 @@ async function readLockRows(context: TenantContext, names: readonly string[]): P
 function toLockRow({ serverNow, holder, ...lock }: ListedLock): LockRow {
   // Read the clock once, so `renewedAt` equals `since` for a lease that was never renewed.
   const clockOffsetMs = Date.now() - serverNow;
-  const toLocal = (timestamp: number) => Math.max(0, Math.floor(timestamp + clockOffsetMs));
+  const toServiceTime = (timestamp: number) => Math.max(0, Math.floor(timestamp + clockOffsetMs));
   if (!holder) return lock;
   const { since, renewedAt = since, expiresAt } = holder;
   return {
     ...lock,
     holder: {
       ...holder,
-      since: toLocal(since),
-      renewedAt: toLocal(renewedAt),
-      expiresAt: toLocal(expiresAt),
+      since: toServiceTime(since),
+      renewedAt: toServiceTime(renewedAt),
+      expiresAt: toServiceTime(expiresAt),
     },
   };
 }

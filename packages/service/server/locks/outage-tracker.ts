@@ -1,7 +1,7 @@
 import { HoldfastError, type RunOptions } from "@holdfast/sdk";
 import { hasCode } from "@holdfast/sdk/internal";
 import type { Service } from "../instance/service-state.ts";
-import { perService } from "../instance/service-state.ts";
+import { memoizePerService } from "../instance/service-state.ts";
 
 /** Consecutive failures before the store is considered unavailable. */
 const FAILURE_THRESHOLD = 2;
@@ -36,4 +36,6 @@ class OutageTracker {
   }
 }
 
-export const getOutageTracker: (service: Service) => OutageTracker = perService(() => new OutageTracker());
+export const getOutageTracker: (service: Service) => OutageTracker = memoizePerService(
+  () => new OutageTracker(),
+);

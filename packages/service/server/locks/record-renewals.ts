@@ -16,18 +16,18 @@ export async function recordRenewals(c: ServiceContext, leases: readonly Extende
   const names = heldLeases.map(({ name }) => name);
   if (!c.var.service.options.hasHistory) return recordLocksInUse(c, names);
   const context = tenantContext(c);
-  const renewedBefore = await Promise.all(
+  const repeatRenewalFlags = await Promise.all(
     heldLeases.map(async ({ name, attempt, remainingMs }) =>
       rememberRenewal(context, name, await attemptHash(attempt), remainingMs),
     ),
   );
-  const isRoutineRenewal = heldLeases.length === leases.length && !renewedBefore.includes(false);
+  const isRoutineRenewal = heldLeases.length === leases.length && !repeatRenewalFlags.includes(false);
   c.set("onlyRenews", isRoutineRenewal);
-  recordLocksInUse(c, names, isRoutineRenewal ? ROUTINE_RECORD_INTERVAL_MS : undefined);
+  recordLocksInUse(c, names, isRoutineRenewal ? RENEWAL_USAGE_INTERVAL_MS : undefined);
 }
 
 /**
  * How often routine renewals record usage. This is just often enough to keep the tenant active, because alerts reread
  * everything each time usage is recorded.
  */
-const ROUTINE_RECORD_INTERVAL_MS = 3_600_000;
+const RENEWAL_USAGE_INTERVAL_MS = 3_600_000;

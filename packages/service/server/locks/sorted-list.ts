@@ -19,9 +19,9 @@ export async function listSortedLocks(c: ServiceContext, query: ListQuery): Prom
   const { sort = "name", kind, contains = "", holder, queue, prefix = "", cursor = "0", limit } = query;
   if (sort !== "name" && isNameCursor(cursor)) throw invalidCursorProblem();
   const context = tenantContext(c);
-  const allLocks = await readLocksCached(context);
+  const lockInventory = await readLocksCached(context);
   const searchText = contains.toLowerCase();
-  const candidateLocks = allLocks.locks.filter(
+  const candidateLocks = lockInventory.locks.filter(
     (lock) =>
       lock.name.startsWith(prefix) &&
       lock.name.toLowerCase().includes(searchText) &&
@@ -39,9 +39,9 @@ export async function listSortedLocks(c: ServiceContext, query: ListQuery): Prom
     locks: rows,
     asOf: Date.now(),
     total: matchingLocks.length,
-    complete: allLocks.complete,
-    readAt: allLocks.readAt,
-    scannedAt: allLocks.scannedAt,
+    complete: lockInventory.complete,
+    readAt: lockInventory.readAt,
+    scannedAt: lockInventory.scannedAt,
     ...(startIndex + limit < matchingLocks.length && { cursor: nextCursor }),
   };
 }
@@ -51,14 +51,14 @@ async function filterByHolder(
   locks: readonly LockSnapshot[],
   searchText: string,
 ): Promise<LockSnapshot[]> {
-  const isHolder = holderFilter(searchText);
+  const matchesHolder = holderFilter(searchText);
   const rows = await toLockRows(
     context,
     locks.filter(({ holder }) => holder !== undefined),
   );
   const names = new Set(
     rows.flatMap(({ name, holder }) =>
-      isHolder(holder?.hash, [displayNameFromMetadata(holder?.metadata), holder?.actor]) ? [name] : [],
+      matchesHolder(holder?.hash, [displayNameFromMetadata(holder?.metadata), holder?.actor]) ? [name] : [],
     ),
   );
   return locks.filter(({ name }) => names.has(name));

@@ -9,11 +9,11 @@ import {
 import { inBackground } from "../background-tasks.ts";
 import type { ServiceContext } from "../instance/handler-types.ts";
 import { countQuorumEvent } from "../instance/quorum-counters.ts";
-import { withOwnerLimit } from "../instance/quorum-nodes.ts";
+import { withOwnerLengthLimit } from "../instance/quorum-nodes.ts";
 import {
   MAX_HOLDERS,
-  MAX_REQUEST_MS,
-  MIN_REQUEST_MS,
+  MAX_REQUEST_TIMEOUT_MS,
+  MIN_REQUEST_TIMEOUT_MS,
   ROUND_TRIP_MS,
   timeLimits,
 } from "../instance/store-request-limits.ts";
@@ -30,15 +30,15 @@ export function connectToLockStore(c: ServiceContext): StoreConnection {
   const connection = storeConnection(getLockStore(c), service.namespaceOf(principal), {
     onEvent: (event) => countQuorumEvent(service, event),
   });
-  const commands = service.nodes ? withOwnerLimit(connection.commands) : connection.commands;
+  const commands = service.nodes ? withOwnerLengthLimit(connection.commands) : connection.commands;
   const outageTracker = getOutageTracker(service);
   return {
     ...connection,
     commands: {
       ...commands,
-      takeBack: (targets, claim, terms, runOptions) =>
+      takeBack: (lockTargets, claim, attemptTerms, runOptions) =>
         outageTracker.throttle(runOptions, (runOptions) =>
-          commands.takeBack(targets, claim, terms, runOptions),
+          commands.takeBack(lockTargets, claim, attemptTerms, runOptions),
         ),
     },
   };
@@ -48,11 +48,11 @@ export async function readHolders(c: ServiceContext, name: string): Promise<Insp
   return (await connectToLockStore(c).commands.inspect(name, MAX_HOLDERS, timeLimits())).holders;
 }
 
-export function createRequestLocks(c: ServiceContext): Locks {
+export function createLocksForRequest(c: ServiceContext): Locks {
   return createLocksOver(connectToLockStore(c), { waitUntil: inBackground(c) });
 }
 
-export interface WaitingLocks {
+export interface WaitingLockClient {
   readonly locks: Locks;
   /**
    * Estimates the store's current time, or returns undefined if the store hasn't replied yet. The estimate includes
@@ -65,7 +65,11 @@ export interface WaitingLocks {
  * Returns an SDK client that waits for a lock once, on a caller's behalf. `waitMs` limits only the time spent in the
  * queue, so a slow reply from the store doesn't make a short wait fail.
  */
-export function createWaitingLocks(c: ServiceContext, owner: string, onEvent: EventListener): WaitingLocks {
+export function createWaitingLockClient(
+  c: ServiceContext,
+  owner: string,
+  onEvent: EventListener,
+): WaitingLockClient {
   const { commands, subscribe } = connectToLockStore(c);
   let clockOffsetMs: number | undefined;
   async function sendCommand<T extends object>(
@@ -81,12 +85,12 @@ export function createWaitingLocks(c: ServiceContext, owner: string, onEvent: Ev
   }
   const waitCommands: LockCommands = {
     ...commands,
-    acquire: (target, claim, terms, mode, maxWaiters, runOptions) =>
+    acquire: (lockTarget, claim, attemptTerms, mode, maxWaiters, runOptions) =>
       sendCommand(runOptions, (runOptions) =>
-        commands.acquire(target, claim, terms, mode, maxWaiters, runOptions),
+        commands.acquire(lockTarget, claim, attemptTerms, mode, maxWaiters, runOptions),
       ),
-    acquireAll: (names, claim, terms, runOptions) =>
-      sendCommand(runOptions, (runOptions) => commands.acquireAll(names, claim, terms, runOptions)),
+    acquireAll: (names, claim, attemptTerms, runOptions) =>
+      sendCommand(runOptions, (runOptions) => commands.acquireAll(names, claim, attemptTerms, runOptions)),
   };
   return {
     locks: createLocksOver(
@@ -99,13 +103,13 @@ export function createWaitingLocks(c: ServiceContext, owner: string, onEvent: Ev
 
 /** Raises timeouts to the usual minimums. The SDK would otherwise cap a request at the remaining wait time. */
 function withMinimumTimeouts({
-  budgetMs = MAX_REQUEST_MS,
+  budgetMs = MAX_REQUEST_TIMEOUT_MS,
   attemptMs = budgetMs,
   ...runOptions
 }: RunOptions): RunOptions {
   return {
     ...runOptions,
-    budgetMs: Math.max(budgetMs, MIN_REQUEST_MS),
+    budgetMs: Math.max(budgetMs, MIN_REQUEST_TIMEOUT_MS),
     attemptMs: Math.max(attemptMs, ROUND_TRIP_MS),
   };
 }

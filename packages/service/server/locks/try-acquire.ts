@@ -6,7 +6,7 @@ import { displayNameFromMetadata } from "../../protocol/shared-types.ts";
 import { inBackground } from "../background-tasks.ts";
 import { recordEvents } from "../history/record-events.ts";
 import type { ServiceContext } from "../instance/handler-types.ts";
-import { MAX_CANCEL_MS, timeLimits } from "../instance/store-request-limits.ts";
+import { CANCEL_RETRY_WINDOW_MS, timeLimits } from "../instance/store-request-limits.ts";
 import { attemptHash } from "../tokens-and-hashes.ts";
 import { type LockRequest, toAttemptTerms } from "./acquire-request.ts";
 import type { Granted } from "./acquire-responses.ts";
@@ -19,14 +19,14 @@ import { connectToLockStore, readHolders } from "./store-connection.ts";
 /**
  * Tries to acquire the locks with a single store command.
  *
- * @param callerRecorded - Resolves once the caller is recorded, if recording has started.
+ * @param pendingCallerWrite - Resolves once the caller is recorded, if recording has started.
  * @returns the grant, a response with the queue entry, or undefined if one command can't acquire all the locks.
  */
 export async function acquireImmediately(
   c: ServiceContext,
   request: LockRequest,
   claim: Claim,
-  callerRecorded: Promise<void> | undefined,
+  pendingCallerWrite: Promise<void> | undefined,
 ): Promise<Granted | Response | undefined> {
   const { body, targets, inQueue, steals } = request;
   const [{ name, kind, mode }] = targets;
@@ -39,7 +39,7 @@ export async function acquireImmediately(
   // A store command that got no reply may still execute later, so cancel the attempt after responding to the client.
   const cancelLater = () =>
     createCleanUp({ clock: systemClock, background: inBackground(c) }).add(
-      Math.min(ttlMs, MAX_CANCEL_MS),
+      Math.min(ttlMs, CANCEL_RETRY_WINDOW_MS),
       [],
       (cleanupOptions) => commands.takeBack(targets, claim, toAttemptTerms(body), cleanupOptions),
     );
@@ -51,16 +51,17 @@ export async function acquireImmediately(
       throw error;
     });
   // On a quorum, an inQueue client retries with the same attempt, so the attempt must stay alive.
-  const keepsAttempt = ["granted", "queued"].includes(reply.status) || (reply.status === "held" && inQueue);
+  const shouldKeepAttempt =
+    ["granted", "queued"].includes(reply.status) || (reply.status === "held" && inQueue);
   // A failed quorum acquire can leave votes on some nodes, so cancel them. If the client knows the attempt ID, keep
   // them, because the client may retry with that ID.
   const hasLeftoverVotes = reply.status === "held" && reply.unsettled === true && !hasAttemptId(c, body);
-  if (!keepsAttempt && (sendCount > 1 || hasLeftoverVotes)) void cancelLater();
+  if (!shouldKeepAttempt && (sendCount > 1 || hasLeftoverVotes)) void cancelLater();
 
   if (reply.status === "apart") return undefined;
   if (reply.status === "ended") throw attemptEndedError(name, hasAttemptId(c, body));
   if (reply.status === "queued") {
-    await (callerRecorded ?? recordCaller(c, attempt, request));
+    await (pendingCallerWrite ?? recordCaller(c, attempt, request));
     const holderName = displayNameFromMetadata(body.metadata);
     if (inQueue?.waitedMs === 0) recordEvents(c, { type: "queued", name, kind, mode, attempt, holderName });
     const { place: position, freeInMs, heldForMs, serverNow: storeTime } = reply;
@@ -70,7 +71,7 @@ export async function acquireImmediately(
   if (reply.status !== "granted") throw lockBusyProblem(request, reply);
 
   return {
-    rows: targets.map((target, i) => ({ name: target.name, fence: reply.fences[i] ?? 0 })),
+    rows: targets.map((lockTarget, i) => ({ name: lockTarget.name, fence: reply.fences[i] ?? 0 })),
     claim: { attempt, owner: reply.owner },
     remainingMs: reply.remainingMs,
     storeTime: reply.serverNow,

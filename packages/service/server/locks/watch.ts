@@ -3,7 +3,7 @@ import { getRuntimeKey } from "hono/adapter";
 import type { LockStatesBody } from "../../protocol/index.ts";
 import { sleepUnlessAborted } from "../abortable-sleep.ts";
 import { canAccessName, requireScope } from "../accounts/permissions.ts";
-import { parseAnnouncement } from "../history/change-announcements.ts";
+import { parseChangedLockNames } from "../history/change-announcements.ts";
 import { databaseProblem } from "../instance/database-replies.ts";
 import type { Handler, ServiceContext } from "../instance/handler-types.ts";
 import { tenantContext } from "../instance/tenant-context.ts";
@@ -82,7 +82,7 @@ class LockStateWatcher {
     if (!service.options.hasHistory) return;
     const watchedNames = new Set(this.#names);
     const onMessage = (message: string) => {
-      for (const name of parseAnnouncement(message) ?? watchedNames)
+      for (const name of parseChangedLockNames(message) ?? watchedNames)
         if (watchedNames.has(name)) this.#changedNames.add(name);
       if (this.#changedNames.size > 0) this.#wakeController.abort();
     };
@@ -97,10 +97,10 @@ class LockStateWatcher {
     const changedNames = this.#changedNames;
     this.#changedNames = new Set();
     this.#wakeController = new AbortController();
-    for (const state of await readLockStates(this.#context, this.#names, changedNames)) {
-      const stateJson = JSON.stringify(state);
-      if (this.#lastSentByName.get(state.name) !== stateJson) this.#stream.send("state", stateJson);
-      this.#lastSentByName.set(state.name, stateJson);
+    for (const lockState of await readLockStates(this.#context, this.#names, changedNames)) {
+      const stateJson = JSON.stringify(lockState);
+      if (this.#lastSentByName.get(lockState.name) !== stateJson) this.#stream.send("state", stateJson);
+      this.#lastSentByName.set(lockState.name, stateJson);
     }
   }
 

@@ -63,23 +63,23 @@ export function openTelemetry({ meter, tracer }: OpenTelemetryOptions): (event: 
 }
 
 function createMetricsRecorder(meter: Meter): (event: ServiceEvent) => void {
-  const secondsHistogram = (name: string, description: string, bucketBounds: number[]) =>
+  const createSecondsHistogram = (name: string, description: string, bucketBounds: number[]) =>
     meter.createHistogram(name, {
       unit: "s",
       description,
       advice: { explicitBucketBoundaries: bucketBounds },
     });
-  const requestDurations = secondsHistogram(
+  const requestDurationHistogram = createSecondsHistogram(
     "http.server.request.duration",
     "Duration of HTTP server requests.",
     REQUEST_BUCKET_SECONDS,
   );
-  const waitDurations = secondsHistogram(
+  const waitDurationHistogram = createSecondsHistogram(
     "holdfast.lock.wait.duration",
     "Time spent waiting for locks.",
     REQUEST_BUCKET_SECONDS,
   );
-  const holdDurations = secondsHistogram(
+  const holdDurationHistogram = createSecondsHistogram(
     "holdfast.lock.hold.duration",
     "How long leases were held.",
     HOLD_BUCKET_SECONDS,
@@ -93,14 +93,15 @@ function createMetricsRecorder(meter: Meter): (event: ServiceEvent) => void {
     description: "Database failures.",
   });
   return (event) => {
-    if (event.type === "request") requestDurations.record(event.durationMs / 1000, requestAttributes(event));
+    if (event.type === "request")
+      requestDurationHistogram.record(event.durationMs / 1000, requestAttributes(event));
     else if (event.type === "trouble") failureCounter.add(1, { "holdfast.during": event.during });
     else if (event.type === "lock") {
       const { type, kind = "mutex", waitedMs, heldMs } = event.event;
       const attributes = { "holdfast.event": type, "holdfast.kind": kind, ...tenantAttributes(event) };
       eventCounter.add(1, attributes);
-      if (heldMs !== undefined) holdDurations.record(heldMs / 1000, attributes);
-      else if (waitedMs !== undefined) waitDurations.record(waitedMs / 1000, attributes);
+      if (heldMs !== undefined) holdDurationHistogram.record(heldMs / 1000, attributes);
+      else if (waitedMs !== undefined) waitDurationHistogram.record(waitedMs / 1000, attributes);
     }
   };
 }

@@ -80,14 +80,14 @@ export function checkIssuers(
   input: unknown,
   optionName: string,
   namespace: string,
-): readonly CheckedIssuer[] {
+): readonly ValidatedIssuer[] {
   const maxLength = maxTenantLength(namespace);
   const hasValidTenantLengths = ({ tenant = "", tenants = [] }: z.output<typeof issuerSchema>) =>
     [tenant, ...tenants].every((tenantName) => tenantName.length <= maxLength);
   const schema = issuersSchema.refine((configs) => configs.every(hasValidTenantLengths), {
     message: `tenant names must be at most ${maxLength} characters long with this namespace`,
   });
-  return checkOption(schema, input, optionName) as readonly CheckedIssuer[];
+  return checkOption(schema, input, optionName) as readonly ValidatedIssuer[];
 }
 
 /** Keys must be fetched securely, or an attacker could replace them. */
@@ -156,7 +156,7 @@ export interface JwtIssuer {
   readonly clockToleranceS?: number;
 }
 
-export interface CheckedIssuer extends JwtIssuer {
+export interface ValidatedIssuer extends JwtIssuer {
   readonly name: string;
   readonly scopes: readonly Scope[];
   readonly clockToleranceS: number;

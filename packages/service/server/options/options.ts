@@ -5,7 +5,7 @@ import type { Scope } from "../../protocol/index.ts";
 import { misconfigured } from "../problem-response.ts";
 import { checkOption } from "../validate-input.ts";
 import { type AlertsOptions, checkAlertsOptions } from "./alerts.ts";
-import { type CheckedIssuer, checkIssuers, type JwtIssuer } from "./jwt-issuers.ts";
+import { checkIssuers, type JwtIssuer, type ValidatedIssuer } from "./jwt-issuers.ts";
 import type { ServiceEvent } from "./service-events.ts";
 
 /** Options for the lock service. Requests with equal options share the resources created from them. */
@@ -67,12 +67,12 @@ export interface LockServiceOptions {
 }
 
 /** Validated options. */
-export interface CheckedOptions extends Omit<LockServiceOptions, "jwt" | "history"> {
+export interface ValidatedOptions extends Omit<LockServiceOptions, "jwt" | "history"> {
   /** Has the default limits if history is disabled, because earlier events may still exist. */
   readonly history: Required<HistoryOptions>;
   readonly hasHistory: boolean;
   readonly namespace: string;
-  readonly jwt: readonly CheckedIssuer[];
+  readonly jwt: readonly ValidatedIssuer[];
   readonly keyCacheMs: number;
 }
 
@@ -102,7 +102,7 @@ const historySchema = z.strictObject({
 const keyCacheMsSchema = z.int().min(0).max(600_000).default(30_000);
 
 /** @throws Problem `misconfigured`, naming the missing or invalid option. */
-export function checkOptions(options: LockServiceOptions): CheckedOptions {
+export function checkOptions(options: LockServiceOptions): ValidatedOptions {
   const { redis, namespace = "holdfast", operatorKey, allowedOrigins = [] } = options;
   const missingOptions = [
     ...(redis?.url ? [] : [OPTION_NAMES.url]),

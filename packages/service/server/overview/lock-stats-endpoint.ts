@@ -8,7 +8,7 @@ import {
   summarizeMinute,
 } from "../history/per-minute-stats.ts";
 import { catchUpOnHistory } from "../history/process-events.ts";
-import { readPosition } from "../history/processing-checkpoint.ts";
+import { readCheckpoint } from "../history/processing-checkpoint.ts";
 import { latestEvents } from "../history/read-stream-entries.ts";
 import type { Handler } from "../instance/handler-types.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant-context.ts";
@@ -25,13 +25,13 @@ export const getOverview: Handler<"overview"> = async (c, { query: { minutes } }
   const { principal } = c.var;
   await catchUpOnHistory(context);
   const periodStart = (Math.floor(Date.now() / MINUTE_MS) - minutes + 1) * MINUTE_MS;
-  const minuteStarts = Array.from({ length: minutes }, (_, i) => periodStart + i * MINUTE_MS);
+  const minuteStartTimes = Array.from({ length: minutes }, (_, i) => periodStart + i * MINUTE_MS);
   const { keepMs } = context.service.options.history;
   const { found, since } = principal.prefixes.includes("")
-    ? await readStoredStats(context, minuteStarts)
+    ? await readStoredStats(context, minuteStartTimes)
     : await computeStatsFromEvents(context, principal, periodStart);
   const response: OverviewBody = {
-    minutes: minuteStarts.map((at) => summarizeMinute(at, found.get(at))),
+    minutes: minuteStartTimes.map((at) => summarizeMinute(at, found.get(at))),
     complete: keepMs >= minutes * MINUTE_MS && since <= periodStart,
   };
   return c.json(response, 200);
@@ -45,11 +45,11 @@ interface StatsResult {
 
 async function readStoredStats(
   context: TenantContext,
-  minuteStarts: readonly number[],
+  minuteStartTimes: readonly number[],
 ): Promise<StatsResult> {
   const [found, { since, firstAt }] = await Promise.all([
-    readMinuteStats(context, minuteStarts),
-    readPosition(context),
+    readMinuteStats(context, minuteStartTimes),
+    readCheckpoint(context),
   ]);
   // `firstAt` is set during the initial pass over a long history. Until that pass ends, the latest minutes are missing,
   // so report the statistics as incomplete.

@@ -2,13 +2,20 @@ import { readFileSync } from "node:fs";
 import { afterEach, expect, test } from "vitest";
 import type { CreatedKey } from "../../protocol/index.ts";
 import { BUCKET_BOUNDS_MS } from "../history/event-counters.ts";
-import { expectProblem, fenceAt, lockApp, OPERATOR_KEY, send, testService } from "../test-service.ts";
+import {
+  createTestLockApp,
+  expectProblem,
+  fenceAt,
+  OPERATOR_KEY,
+  send,
+  testService,
+} from "../test-service.ts";
 
 const service = testService();
 afterEach(() => service.gateway.faults.clear());
 
 test("GET /metrics returns valid and consistent Prometheus text, by tenant", async () => {
-  const { app, call, record } = lockApp(service.options());
+  const { app, call, record } = createTestLockApp(service.options());
   const now = Date.now();
   const acquired = (waitedMs: number) => ({
     type: "acquired" as const,
@@ -53,7 +60,7 @@ test("GET /metrics returns valid and consistent Prometheus text, by tenant", asy
 });
 
 test("the holdfast_locks_held gauge counts only locks within the API key's prefixes", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   const rights = { label: "a", scopes: ["locks:admin"], prefixes: ["a:"] };
   const { key } = await app.call<CreatedKey>("POST", "/v1/keys", rights);
   for (const name of ["a:1", "b:1", "b:2"]) await app.acquire(name, { ttlMs: 60_000 });
@@ -65,7 +72,7 @@ test("the holdfast_locks_held gauge counts only locks within the API key's prefi
 });
 
 test("GET /metrics returns 503 while the database is unreachable", async () => {
-  const { app } = lockApp(service.options());
+  const { app } = createTestLockApp(service.options());
   service.gateway.faults.inject({ action: "drop-request", times: 100 });
   expectProblem(await send(app, "GET", "/metrics"), 503, "unavailable");
 });
@@ -100,7 +107,7 @@ function patternsIn(expression: string): RegExp[] {
 }
 
 test("the Grafana dashboard and Prometheus rules in the docs use only existing metrics, labels, and values", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   await app.acquire("a", { ttlMs: 60_000 });
   const metrics = await app.call<string>("GET", "/metrics");
   const { panels } = JSON.parse(file("grafana.json")) as Dashboard;

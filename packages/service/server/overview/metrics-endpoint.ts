@@ -6,7 +6,7 @@ import type { ServiceContext } from "../instance/handler-types.ts";
 import { formatQuorumCounters } from "../instance/quorum-counters.ts";
 import { forTenant, type TenantContext, tenantContext } from "../instance/tenant-context.ts";
 import { advanceScan, SCAN_STEP_INTERVALS } from "../inventory/database-scan.ts";
-import { INVENTORY_READ_REQUESTS } from "../inventory/read-locks.ts";
+import { REQUESTS_PER_INVENTORY_READ } from "../inventory/read-locks.ts";
 import { readTenants } from "../inventory/read-tenants.ts";
 import type { Principal } from "../options/options.ts";
 import { CONTENT_TYPE, formatMetricFamily } from "../prometheus-format.ts";
@@ -21,30 +21,32 @@ const MAX_IDLE_MS = 2 * DAY_MS;
 /** `GET /metrics`. Covers the principal's tenant, or all tenants for the operator. */
 export async function getMetrics(c: ServiceContext): Promise<Response> {
   const { principal, service } = c.var;
-  const ownContext = tenantContext(c);
+  const callerContext = tenantContext(c);
   // Reserve four extra requests for reading multiple tenants and writing the history.
   const [scan] = await Promise.all([
-    advanceScan(ownContext, SCAN_STEP_INTERVALS.monitor, INVENTORY_READ_REQUESTS + 4),
-    catchUpOnHistory(ownContext),
+    advanceScan(callerContext, SCAN_STEP_INTERVALS.monitor, REQUESTS_PER_INVENTORY_READ + 4),
+    catchUpOnHistory(callerContext),
   ]);
-  const tenants = seesAllTenants(principal) ? await readTenants(ownContext, scan) : undefined;
-  const otherContexts = [...(tenants?.activeAt.keys() ?? [])]
+  const tenants = seesAllTenants(principal) ? await readTenants(callerContext, scan) : undefined;
+  const otherTenantContexts = [...(tenants?.activeAt.keys() ?? [])]
     .sort()
-    .map((tenant) => forTenant(ownContext, tenant));
-  const allContexts = [ownContext, ...otherContexts];
-  const activeContexts = otherContexts.filter(
+    .map((tenant) => forTenant(callerContext, tenant));
+  const allTenantContexts = [callerContext, ...otherTenantContexts];
+  const activeTenantContexts = otherTenantContexts.filter(
     ({ tenant = "" }) => Date.now() - (tenants?.activeAt.get(tenant) ?? 0) < MAX_IDLE_MS,
   );
   const [gauges] = await Promise.all([
-    Promise.all(allContexts.map((context) => readGauges(context, principal, scan))),
+    Promise.all(allTenantContexts.map((context) => readGauges(context, principal, scan))),
     // Record expired leases now. If a tenant's only holder crashed, no other request will arrive to do it.
-    Promise.all(activeContexts.map(catchUpOnHistory)),
+    Promise.all(activeTenantContexts.map(catchUpOnHistory)),
   ]);
   // Counters aggregate all locks, so they can't be filtered for a prefix-restricted key.
-  const counters = principal.prefixes.includes("") ? await Promise.all(allContexts.map(readCounters)) : [];
+  const counters = principal.prefixes.includes("")
+    ? await Promise.all(allTenantContexts.map(readCounters))
+    : [];
   // The nodes are shared by all tenants, so only the operator sees their counters.
   const operatorMetrics = tenants
-    ? formatQuorumCounters(service) + formatTenantsComplete(tenants.complete)
+    ? formatQuorumCounters(service) + formatTenantCoverageGauge(tenants.complete)
     : "";
   return c.body(formatCounters(counters) + formatGauges(gauges) + operatorMetrics, 200, {
     "content-type": CONTENT_TYPE,
@@ -63,7 +65,7 @@ async function readCounters({ db, keys, tenant = "" }: TenantContext): Promise<T
   return { tenant, fields };
 }
 
-function formatTenantsComplete(complete: boolean): string {
+function formatTenantCoverageGauge(complete: boolean): string {
   const name = "holdfast_tenants_complete";
   return formatMetricFamily(
     name,

@@ -2,9 +2,9 @@ import { canAccessName } from "../accounts/permissions.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
 import type { ScanStatus } from "../inventory/database-scan.ts";
 import { countUncheckedQueues } from "../inventory/live-waiters.ts";
-import { countLiveWaiters, isElectionLock, mayHideOlderHolder } from "../inventory/lock-snapshot.ts";
-import { type AllJobs, hasFailed, JOBS_REFRESH_INTERVALS, readJobs } from "../inventory/read-jobs.ts";
-import { type AllLocks, readLocks } from "../inventory/read-locks.ts";
+import { countLiveWaiters, isElectionLock, isOldestHolderUnknown } from "../inventory/lock-snapshot.ts";
+import { hasFailed, JOBS_REFRESH_INTERVALS, type JobInventory, readJobs } from "../inventory/read-jobs.ts";
+import { type LockInventory, readLocks } from "../inventory/read-locks.ts";
 import type { Principal } from "../options/options.ts";
 import { formatMetricFamily, formatSample } from "../prometheus-format.ts";
 import { canAccessJob } from "./stuck-locks-and-jobs.ts";
@@ -45,18 +45,21 @@ export async function readGauges(
 ): Promise<TenantGauges> {
   const [lockGauges, jobGauges] = await Promise.all([
     readLocks(context, scan, "oldest").then(
-      (locks) => measureLocks(locks, principal),
+      (locks) => computeLockGauges(locks, principal),
       () => ({ holdfast_locks_complete: 0 }),
     ),
     readJobs(context, scan, JOBS_REFRESH_INTERVALS.metrics).then(
-      (jobs) => measureJobs(jobs, principal),
+      (jobs) => computeJobGauges(jobs, principal),
       () => ({ holdfast_jobs_complete: 0 }),
     ),
   ]);
   return { tenant: context.tenant ?? "", values: { ...lockGauges, ...jobGauges } };
 }
 
-function measureLocks({ locks: allLocks, complete, scannedAt }: AllLocks, principal: Principal): GaugeValues {
+function computeLockGauges(
+  { locks: allLocks, complete, scannedAt }: LockInventory,
+  principal: Principal,
+): GaugeValues {
   const locks = allLocks.filter(({ name }) => canAccessName(principal, name));
   const nonElectionLocks = locks.filter((lock) => !isElectionLock(lock));
   const maxAgeSeconds = (timestamps: readonly (number | undefined)[]) =>
@@ -69,12 +72,15 @@ function measureLocks({ locks: allLocks, complete, scannedAt }: AllLocks, princi
     holdfast_lock_longest_wait_seconds: maxAgeSeconds(
       nonElectionLocks.map(({ waitingSince }) => waitingSince),
     ),
-    holdfast_locks_complete: Number(complete && !nonElectionLocks.some(mayHideOlderHolder)),
+    holdfast_locks_complete: Number(complete && !nonElectionLocks.some(isOldestHolderUnknown)),
     ...(scannedAt !== undefined && { holdfast_locks_scan_age_seconds: secondsSince(scannedAt) }),
   };
 }
 
-function measureJobs({ jobs: allJobs, complete, readAt }: AllJobs, principal: Principal): GaugeValues {
+function computeJobGauges(
+  { jobs: allJobs, complete, readAt }: JobInventory,
+  principal: Principal,
+): GaugeValues {
   const jobs = allJobs.filter((job) => canAccessJob(principal, job));
   return {
     holdfast_jobs_overdue: jobs.filter(({ overdue }) => overdue).length,

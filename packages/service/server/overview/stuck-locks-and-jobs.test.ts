@@ -4,8 +4,8 @@ import { expect, test, vi } from "vitest";
 import type { CreatedKey, InspectionBody, LockPageBody, StuckBody } from "../../protocol/index.ts";
 import {
   createReaderHeaders,
-  type LockApp,
-  lockApp,
+  createTestLockApp,
+  type TestLockApp,
   type TestOptions,
   testService,
   WAIT_OPTIONS,
@@ -13,12 +13,12 @@ import {
 
 const service = testService();
 
-const stuck = (app: LockApp) => app.call<StuckBody>("GET", "/v1/stuck");
+const stuck = (app: TestLockApp) => app.call<StuckBody>("GET", "/v1/stuck");
 const names = (rows: readonly { readonly name: string }[]) => rows.map(({ name }) => name);
-const list = (app: LockApp, query: string) => app.call<LockPageBody>("GET", `/v1/locks?${query}`);
+const list = (app: TestLockApp, query: string) => app.call<LockPageBody>("GET", `/v1/locks?${query}`);
 const queue = { channel: `wake:${"a".repeat(22)}`, nonce: "nonce-of-the-test" };
 let waiters = 0;
-const wait = (app: LockApp, name: string, forMs = 60_000) =>
+const wait = (app: TestLockApp, name: string, forMs = 60_000) =>
   app.call("POST", `/v1/locks/${name}/acquire`, {
     inQueue: { ...queue, forMs },
     attemptId: `waiter-${++waiters}`,
@@ -26,7 +26,7 @@ const wait = (app: LockApp, name: string, forMs = 60_000) =>
   });
 
 test("/v1/stuck returns the longest queues, longest-held locks, and recently lost leases, with their actors", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   const key = await app.call<CreatedKey>("POST", "/v1/keys", {
     label: "checkout",
     scopes: ["locks:acquire"],
@@ -68,7 +68,7 @@ test("/v1/stuck returns the longest queues, longest-held locks, and recently los
 
 test("waiters that have no subscription or have timed out are marked as gone and not counted in /v1/stuck", async () => {
   const options = service.options();
-  const app = lockApp(options);
+  const app = createTestLockApp(options);
   await app.acquire("stuck", { ttlMs: 3_600_000 });
   await wait(app, "stuck", 3_600_000);
   await wait(app, "stuck", 60_000);
@@ -101,7 +101,7 @@ async function queuedEarlier(key: string, ms: number): Promise<void> {
 
 test("/v1/stuck returns failed and overdue jobs with their errors", async () => {
   const options = service.options();
-  const app = lockApp(options);
+  const app = createTestLockApp(options);
   const cron = cronOf(options);
   const hour = 3_600_000;
   const lastHour = new Date(Math.floor(Date.now() / hour) * hour);
@@ -124,7 +124,7 @@ test("/v1/stuck returns failed and overdue jobs with their errors", async () => 
 
 test("/v1/stuck refreshes its job summary if the cached one is hours old", async () => {
   const options = service.options();
-  const app = lockApp(options);
+  const app = createTestLockApp(options);
   const jobs = async () => (await stuck(app)).jobs;
   expect((await jobs()).total).toBe(0);
   vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + 3 * 3_600_000 });
@@ -139,7 +139,7 @@ test("/v1/stuck refreshes its job summary if the cached one is hours old", async
 });
 
 test("/v1/stuck and sorted lock lists include only names within the API key's prefixes", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   const headers = await createReaderHeaders(app, "a:");
   for (const name of ["a:1", "b:1"]) await app.acquire(name, { ttlMs: 60_000 });
   await app.call("DELETE", "/v1/locks/b:1", {});
@@ -152,7 +152,7 @@ test("/v1/stuck and sorted lock lists include only names within the API key's pr
 });
 
 test("GET /v1/locks filters, pages, and sorts by name, queue length, hold time, or expiry", async () => {
-  const app = lockApp(service.options());
+  const app = createTestLockApp(service.options());
   await app.acquire("b", { ttlMs: 50_000 });
   await app.acquire("a", { ttlMs: 60_000 });
   await app.acquire("C-pool", { ttlMs: 40_000, kind: "semaphore", permits: 3 });

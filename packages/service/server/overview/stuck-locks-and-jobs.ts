@@ -8,30 +8,33 @@ import { type TenantContext, tenantContext } from "../instance/tenant-context.ts
 import { countUncheckedQueues } from "../inventory/live-waiters.ts";
 import { countLiveWaiters, isElectionLock, type LockSnapshot } from "../inventory/lock-snapshot.ts";
 import {
-  type AllJobs,
   hasFailed,
   JOBS_REFRESH_INTERVALS,
+  type JobInventory,
   type JobSnapshot,
   readJobs,
 } from "../inventory/read-jobs.ts";
-import { type AllLocks, readLocksCached } from "../inventory/read-locks.ts";
+import { type LockInventory, readLocksCached } from "../inventory/read-locks.ts";
 import { LOCK_COMPARATORS, toLockRows } from "../locks/list-rows.ts";
 import type { Principal } from "../options/options.ts";
 
 const MAX_ROWS_PER_LIST = 10;
-const MAX_LOSSES_READ = 1000;
+const MAX_LOSS_EVENTS_READ = 1000;
 
 /** `GET /v1/stuck`. */
 export async function listStuck(c: ServiceContext): Promise<Response> {
   const context = tenantContext(c);
   const { principal } = c.var;
-  const [allLocks, losses] = await Promise.all([readLocksCached(context), readLosses(context, principal)]);
-  const [locks, allJobs] = await Promise.all([
-    describeLocks(context, principal, allLocks),
-    readJobs(context, allLocks.scan, JOBS_REFRESH_INTERVALS.viewer),
+  const [lockInventory, losses] = await Promise.all([
+    readLocksCached(context),
+    readLostLeases(context, principal),
+  ]);
+  const [locks, jobInventory] = await Promise.all([
+    describeLocks(context, principal, lockInventory),
+    readJobs(context, lockInventory.scan, JOBS_REFRESH_INTERVALS.viewer),
   ]);
   return c.json(
-    { asOf: Date.now(), locks, losses, jobs: describeJobs(principal, allJobs) } satisfies StuckBody,
+    { asOf: Date.now(), locks, losses, jobs: describeJobs(principal, jobInventory) } satisfies StuckBody,
     200,
   );
 }
@@ -39,9 +42,9 @@ export async function listStuck(c: ServiceContext): Promise<Response> {
 async function describeLocks(
   context: TenantContext,
   principal: Principal,
-  allLocks: AllLocks,
+  lockInventory: LockInventory,
 ): Promise<StuckBody["locks"]> {
-  const visibleLocks = allLocks.locks.filter(({ name }) => canAccessName(principal, name));
+  const visibleLocks = lockInventory.locks.filter(({ name }) => canAccessName(principal, name));
   const contendedLocks = visibleLocks
     .filter((lock) => countLiveWaiters(lock) > 0)
     .sort(LOCK_COMPARATORS.waiting);
@@ -53,7 +56,7 @@ async function describeLocks(
     toLockRows(context, topLocks(heldLocks)),
   ]);
   const waiting = contendedLocks.reduce((sum, lock) => sum + countLiveWaiters(lock), 0);
-  const { complete, readAt, scannedAt } = allLocks;
+  const { complete, readAt, scannedAt } = lockInventory;
   const uncheckedQueues = countUncheckedQueues(visibleLocks);
   return {
     total: visibleLocks.length,
@@ -67,13 +70,13 @@ async function describeLocks(
   };
 }
 
-async function readLosses(context: TenantContext, principal: Principal): Promise<LockEventBody[]> {
+async function readLostLeases(context: TenantContext, principal: Principal): Promise<LockEventBody[]> {
   await catchUpOnHistory(context);
-  const losses = await latestEvents(context.db, context.keys.latestLosses, 0, MAX_LOSSES_READ);
-  return losses.filter(({ name }) => canAccessName(principal, name)).slice(0, MAX_ROWS_PER_LIST);
+  const lossEvents = await latestEvents(context.db, context.keys.latestLosses, 0, MAX_LOSS_EVENTS_READ);
+  return lossEvents.filter(({ name }) => canAccessName(principal, name)).slice(0, MAX_ROWS_PER_LIST);
 }
 
-function describeJobs(principal: Principal, { jobs, complete, readAt }: AllJobs): StuckBody["jobs"] {
+function describeJobs(principal: Principal, { jobs, complete, readAt }: JobInventory): StuckBody["jobs"] {
   const visibleJobs = jobs.filter((job) => canAccessJob(principal, job));
   const problemJobs = visibleJobs.filter((job) => job.overdue || hasFailed(job));
   const lastHealthyAt = ({ lastSucceededAt, startedAt }: JobSnapshot) => lastSucceededAt ?? startedAt ?? 0;

@@ -2,7 +2,7 @@ import type { Browser } from "puppeteer-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { chromiumPath } from "../../../../scripts/system-packages.ts";
 import type { AppProcess } from "../../../platforms/example-harness.ts";
-import { freeze, startRealChromium, visibilityOf } from "../../../support/puppeteer-browsers.ts";
+import { freezeTab, startThrottledChromium, visibilityOf } from "../../../support/puppeteer-browsers.ts";
 import { createUser, runHappyPath, startOneEditor, type Tab } from "./app-driver.ts";
 import { startNetwork } from "./user-proxy.ts";
 
@@ -13,7 +13,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
     let app: AppProcess;
     let browser: Browser;
     beforeAll(async () => {
-      browser = await startRealChromium();
+      browser = await startThrottledChromium();
       app = await startOneEditor();
     });
     afterAll(() => Promise.all([browser?.close(), app?.stop()]));
@@ -143,7 +143,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       await offline.editor.append(" Typed before the outage");
       await annsList.page.bringToFront();
       await closed.editor.page.close({ runBeforeUnload: true });
-      const resume = await freeze(frozen.editor.page);
+      const resume = await freezeTab(frozen.editor.page);
       await offline.editor.page.setOfflineMode(true);
       for (const { waiter } of [closed, frozen, offline]) await waiter.showsStatus("You are editing.");
       for (const id of ids.slice(1)) await annsList.showsBadge(id, "Bob");

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { createRandom } from "../../../../packages/dev/testing/seeded-random.ts";
 import { chromiumPath } from "../../../../scripts/system-packages.ts";
-import { startRealChromium } from "../../../support/puppeteer-browsers.ts";
+import { startThrottledChromium } from "../../../support/puppeteer-browsers.ts";
 import { startOneEditor } from "./app-driver.ts";
 import { SimulatedUser } from "./simulated-user.ts";
 import { startNetwork } from "./user-proxy.ts";
@@ -29,7 +29,7 @@ it.skipIf(chromiumPath() === null && !process.env.CI)(
   async ({ onTestFailed }) => {
     await using stack = new AsyncDisposableStack();
     const app = stack.adopt(await startOneEditor(), (app) => app.stop());
-    const browser = stack.adopt(await startRealChromium(), (browser) => browser.close());
+    const browser = stack.adopt(await startThrottledChromium(), (browser) => browser.close());
     const steps: string[] = [];
     onTestFailed(() => console.error(steps.join("\n")));
 

@@ -14,9 +14,9 @@ import {
   restStore,
   type Store,
 } from "../../../../packages/sdk/core/index.ts";
-import { type Backend, startRealBackend, TOKEN } from "../../../support/fixture.ts";
+import { startRealBackend, type TestBackend, TOKEN } from "../../../support/fixture.ts";
 
-type Node = Backend<Gateway>;
+type Node = TestBackend<Gateway>;
 
 let nameCounter = 0;
 

@@ -6,14 +6,14 @@ import { vercelCron, withVercelCron } from "../../../../packages/sdk/cron/platfo
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../../support/event-order.ts";
 import { serve } from "../../../support/http-server.ts";
-import { distantHour } from "../../../support/timing-tolerance.ts";
+import { distantPastHour } from "../../../support/timing-tolerance.ts";
 
 // Tests `(req, res)` routes, as in the Next.js Pages Router, Vercel's api folder, and Express.
 
 const CRON_SECRET = "0123456789abcdef";
 const HEADERS = {
   authorization: `Bearer ${CRON_SECRET}`,
-  "x-vercel-cron-schedule": `0 ${distantHour()} * * *`,
+  "x-vercel-cron-schedule": `0 ${distantPastHour()} * * *`,
 };
 
 let options: { store: ReturnType<typeof memoryStore>; env: object };

@@ -3,13 +3,13 @@ import { createCron } from "../../../../packages/sdk/cron/index.ts";
 import { vercelCron, withVercelCron } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../../support/event-order.ts";
-import { distantHour } from "../../../support/timing-tolerance.ts";
+import { distantPastHour } from "../../../support/timing-tolerance.ts";
 
 // Tests routes that do their own authentication and are also called by a second scheduler.
 
 /** Like `openssl rand -base64` output, with characters that a query string may or may not escape. */
 const CRON_SECRET = "k3+Zq/0123456789ab==";
-const NIGHTLY = `0 ${distantHour()} * * *`;
+const NIGHTLY = `0 ${distantPastHour()} * * *`;
 
 function delivery(query = "", headers: Record<string, string> = {}, method = "GET"): Request {
   return new Request(`https://app.example/api/cron${query}`, {

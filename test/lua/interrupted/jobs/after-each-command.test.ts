@@ -2,7 +2,7 @@ import { describe, expect, it, vi } from "vitest";
 import { restStore } from "../../../../packages/sdk/core/index.ts";
 import { storeCommands } from "../../../../packages/sdk/cron/index.ts";
 import { onRealEngine, TOKEN } from "../../../support/fixture.ts";
-import { currentVersion, releases, type Version } from "../../../support/mixed-versions.ts";
+import { currentVersion, type PackageVersion, releases } from "../../../support/mixed-versions.ts";
 import {
   beginRequest,
   JOB_COMMANDS,
@@ -59,7 +59,7 @@ onRealEngine(
   "a cron or once script interrupted in one Holdfast version and followed by another version",
   (f) => {
     const { newJob, newKey } = taskFactories(f);
-    const commandsOf = ({ core, cron }: Version) =>
+    const commandsOf = ({ core, cron }: PackageVersion) =>
       cron.storeCommands(core.restStore({ url: f.gateway.url, token: TOKEN, retry: { retries: 0 } }));
 
     for (const release of releases)

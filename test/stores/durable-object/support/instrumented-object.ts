@@ -3,7 +3,7 @@ import type {
   Socket,
 } from "../../../../packages/sdk/stores/durable-object/cloudflare-types.ts";
 import { HoldfastObject } from "../../../../packages/sdk/stores/durable-object/index.ts";
-import { StoredDatabase } from "../../../../packages/sdk/stores/durable-object/storage/sqlite-database.ts";
+import { SqliteDatabase } from "../../../../packages/sdk/stores/durable-object/storage/sqlite-database.ts";
 import { ensureSweepScheduled } from "../../../../packages/sdk/stores/durable-object/storage/sweep-expired-records.ts";
 import { createBufferedChannels } from "../../../../packages/sdk/stores/durable-object/websocket-channels.ts";
 import { createCommandStore } from "../../../../packages/sdk/stores/memory/client/command-store.ts";
@@ -110,7 +110,7 @@ export class WatchedObject extends HoldfastObject {
     const { storage } = this.#state;
     // Retaining this many cursors would cause garbage collection pauses in workerd.
     delete this.#stats.cursors;
-    const database = new StoredDatabase(storage, createBufferedChannels(this.#state));
+    const database = new SqliteDatabase(storage, createBufferedChannels(this.#state));
     const store = createCommandStore("fill()", async (call) => executeCommand(database, Date.now(), call));
     await (isFinished ? fillFinished : fill)(store, namespace, from, to);
     database.save();

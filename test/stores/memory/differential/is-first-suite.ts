@@ -1,5 +1,5 @@
 import { type FirstRequest, firstCommand } from "../../../../packages/sdk/first/commands/first-command.ts";
-import { firstClaimsTable } from "../../../../packages/sdk/stores/memory/is-first-command.ts";
+import { isFirstRecordsTable } from "../../../../packages/sdk/stores/memory/is-first-command.ts";
 import {
   assertSame,
   type CommandSuite,
@@ -26,7 +26,7 @@ export const isFirstSuite: CommandSuite<StorePair> = {
 
     function next(pair: StorePair): Operation<StorePair> {
       const step = pair.step();
-      const deadlines = KEYS.map((key) => firstClaimsTable(step).get(key)?.keptUntil ?? 0);
+      const deadlines = KEYS.map((key) => isFirstRecordsTable(step).get(key)?.keptUntil ?? 0);
       return pickWeighted(random, [
         [4, generateCall],
         [sentOperations.length > 0 ? 3 : 0, () => random.pick(sentOperations.slice(-8))],

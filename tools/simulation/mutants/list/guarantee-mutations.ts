@@ -67,7 +67,7 @@ export const GUARANTEE_MUTATIONS: MutationsByFile = {
     "renewal-waits-for-its-answer": {
       description:
         "A renewal without an answer is not sent again in time, so a short outage costs the lease.",
-      find: "return Math.max(leftMs * RESEND_DELAY_FRACTION, MIN_RESEND_DELAY_MS);",
+      find: "return Math.max(remainingLeaseMs * RESEND_DELAY_FRACTION, MIN_RESEND_DELAY_MS);",
       replace: "return 5000;",
       primitive: "mutex",
       scene: "bulk",
@@ -89,8 +89,8 @@ export const GUARANTEE_MUTATIONS: MutationsByFile = {
   "core/queue/poll-planner.ts": {
     "no-last-poll": {
       description: "A wait times out without asking once more.",
-      find: "hasTimeForPoll ? lastPollInMs : leftMs",
-      replace: "leftMs",
+      find: "hasTimeForPoll ? lastPollInMs : remainingWaitMs",
+      replace: "remainingWaitMs",
       primitive: "mutex",
       scene: "shards",
       faults: ["lose-wake-up", "stall-stream"],

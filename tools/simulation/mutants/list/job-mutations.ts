@@ -14,8 +14,8 @@ export const JOB_MUTATIONS: MutationsByFile = {
   "cron/job/combined-lock-requests.ts": {
     "only-attempt-carried": {
       description: "A job's only attempt begins with its first request, whose reply may be lost.",
-      find: "plan.params.attempts === 1",
-      replace: "plan.params.attempts < 0",
+      find: "taskPlan.params.attempts === 1",
+      replace: "taskPlan.params.attempts < 0",
       primitive: "cron",
       seed: 1,
     },
@@ -23,9 +23,8 @@ export const JOB_MUTATIONS: MutationsByFile = {
   "cron/status/on-missed-report.ts": {
     "withdrawn-start-has-reported": {
       description: "onMissed begins at the latest start, although that was withdrawn.",
-      find: "findReportStart(history, schedule, earlierRuns, previousRecord ?",
-      replace:
-        'previousRecord?.state === "idle" ? previousAt : findReportStart(history, schedule, earlierRuns, previousRecord ?',
+      find: "findReportStart(\n",
+      replace: 'previousOccurrenceRecord?.state === "idle" ? previousAt : findReportStart(\n',
       primitive: "cron",
       seed: 4,
     },
@@ -169,8 +168,8 @@ export const JOB_MUTATIONS: MutationsByFile = {
   "cron/commands/job-reader.ts": {
     "history-believed": {
       description: "Runs that the history shows as running are never updated.",
-      find: "if (runningRuns.length === 0) return foundJobs;",
-      replace: "if (runningRuns.length >= 0) return foundJobs;",
+      find: "if (inProgressRuns.length === 0) return foundJobs;",
+      replace: "if (inProgressRuns.length >= 0) return foundJobs;",
       primitive: "cron",
       seed: 132,
     },

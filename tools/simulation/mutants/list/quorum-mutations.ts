@@ -58,7 +58,7 @@ export const QUORUM_MUTATIONS: MutationsByFile = {
   "core/quorum/acquire-majority.ts": {
     "nothing-given-back": {
       description: "The votes of a failed try are not withdrawn.",
-      find: ".filter((node) => matchesVote(ballot.votes.get(node)))",
+      find: ".filter((node) => matchesVote(voteCollector.votes.get(node)))",
       replace: ".filter(() => false)",
       faults: [],
       seed: 2,

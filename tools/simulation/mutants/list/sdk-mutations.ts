@@ -5,8 +5,8 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
   "core/clock.ts": {
     "no-drift-allowance": {
       description: "A lease ignores that the local clock may run slower than the server's.",
-      find: "return minusDrift(remainingMs) - ROUNDING_MS;",
-      replace: "return remainingMs - ROUNDING_MS;",
+      find: "return minusDrift(remainingMs) - ROUNDING_MARGIN_MS;",
+      replace: "return remainingMs - ROUNDING_MARGIN_MS;",
     },
     "monotonic-clock-only": {
       description: "Only the monotonic clock counts, which stops while a machine is suspended.",
@@ -40,7 +40,7 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
   "core/store/request-timeout.ts": {
     "no-time-limit": {
       description: "An unanswered request has no timeout.",
-      find: "await raceTimeout(clock, limitMs, attemptPromise,",
+      find: "await raceTimeout(clock, timeoutMs, attemptPromise,",
       replace: "await raceTimeout(clock, 2 ** 31 - 1, attemptPromise,",
     },
   },
@@ -57,7 +57,7 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
   "core/lease/lease-state.ts": {
     "loss-not-told-at-the-deadline": {
       description: "The signal aborts only when the lease is read, not by itself.",
-      find: "    this.#timer.set();\n  }\n\n  get terms",
+      find: "    this.#expiryTimer.set();\n  }\n\n  get terms",
       replace: "  }\n\n  get terms",
     },
     "renewal-past-the-hold": {
@@ -70,8 +70,9 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
   "core/lease/extend.ts": {
     "renewal-from-the-reply": {
       description: "A renewed lease counts from the arrival of the answer.",
-      find: "const remainingTimes = await commands.extend(chunk, { ...options, onSend });",
-      replace: "const remainingTimes = await commands.extend(chunk, { ...options, onSend }).finally(onSend);",
+      find: "const remainingDurations = await commands.extend(chunk, { ...options, onSend });",
+      replace:
+        "const remainingDurations = await commands.extend(chunk, { ...options, onSend }).finally(onSend);",
     },
   },
   "core/lease/renewal-timer.ts": {
@@ -124,8 +125,8 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
   "core/queue/acquire.ts": {
     "cancel-leaves-its-place": {
       description: "A cancelled waiter stays in the queue.",
-      find: "    const cancellation = attempt.cancel();",
-      replace: "    const cancellation = Promise.resolve();",
+      find: "    const cancelPromise = attempt.cancel();",
+      replace: "    const cancelPromise = Promise.resolve();",
     },
   },
   "core/queue/acquire-attempt.ts": {
@@ -169,7 +170,7 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
   "core/queue/wait.ts": {
     "claim-not-confirmed": {
       description: "A reservation is handed out as the lease, which then ends with its claim window.",
-      find: "    const grant = this.#grantIfFullTtl(reservation);",
+      find: "    const grant = this.#toGrantIfFullTtl(reservation);",
       replace: `    const { fence, leaseMs, serverNow } = reservation;
     const deadline = this.#attempt.serverClock.deadline(serverNow, leaseMs);
     const grant = deadline && { fence, owner: this.#attempt.claim.owner, deadline };`,
@@ -182,8 +183,8 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
     },
     "late-wake-up-is-a-grant": {
       description: "A wake-up that arrives after its claim window counts as a grant.",
-      find: "return leftMs >= minRemainingMs ?",
-      replace: "return deadline ?",
+      find: "return remainingLeaseMs >= minRemainingMs",
+      replace: "return deadline",
       scene: "busy",
       faults: ["delay"],
       seed: 29,
@@ -228,7 +229,7 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
   "core/kinds/acquire-all.ts": {
     "unknown-of-several-names-not-taken-back": {
       description: "An unanswered acquire of several names is not withdrawn.",
-      find: "    if (this.#pendingRequests > 0) this.#cancelRequests();\n",
+      find: "    if (this.#pendingRequestCount > 0) this.#cancelRequests();\n",
       replace: "",
       primitive: "many",
       scene: "idle",

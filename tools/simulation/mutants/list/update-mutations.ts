@@ -57,7 +57,7 @@ export const UPDATE_MUTATIONS: MutationsByFile = {
   "core/calls/release-with-writes.ts": {
     "unanswered-update-denied": {
       description: "A write without an answer is reported as one that has not happened.",
-      find: "throw mayHaveRun ? unknownOutcome(error) : error;",
+      find: "throw mayHaveWritten ? toUnknownOutcomeError(error) : error;",
       replace: "throw error;",
       primitive: "update",
       scene: "busy",
@@ -68,8 +68,8 @@ export const UPDATE_MUTATIONS: MutationsByFile = {
   "core/calls/background-releases.ts": {
     "own-release-in-the-way": {
       description: "A client's next call overtakes its own release in the background.",
-      find: "return releases.length === 0 ? call()",
-      replace: "return releases ? call()",
+      find: "return releases.length === 0 ? sendRequest()",
+      replace: "return releases ? sendRequest()",
       primitive: "mutex",
       scene: "busy",
       faults: [],

@@ -1,4 +1,4 @@
-import { type HistoryCheck, perLock, type ReportViolation } from "../check-types-and-reporter.ts";
+import { checkEachLock, type HistoryCheck, type ReportViolation } from "../check-types-and-reporter.ts";
 import type { Operation, ServerWaiter, Withdrawn } from "../event-types.ts";
 import type { History } from "../history.ts";
 import { attemptKey, type ServerHold, sameWaiter } from "../server-hold-periods.ts";
@@ -26,14 +26,14 @@ function checkGrantedOnce(history: History, report: ReportViolation): void {
   }
 }
 
-const checkHeldOnce = perLock(({ history, name, serverHolds }, checkOptions, report) => {
+const checkHeldOnce = checkEachLock(({ history, name, serverHolds }, checkOptions, report) => {
   const { remembered = Number.POSITIVE_INFINITY } = checkOptions;
   const latestHoldByOp = new Map<Operation, ServerHold>();
-  for (const hold of serverHolds.all) {
-    const earlierHold = latestHoldByOp.get(hold.op);
-    latestHoldByOp.set(hold.op, hold);
-    if (!earlierHold || history.faults.exclusion.overlap(earlierHold.from, hold.from)) continue;
-    const { op, from, fence, attempt, weight, previousHold } = hold;
+  for (const serverHold of serverHolds.all) {
+    const earlierHold = latestHoldByOp.get(serverHold.op);
+    latestHoldByOp.set(serverHold.op, serverHold);
+    if (!earlierHold || history.faults.exclusion.overlap(earlierHold.from, serverHold.from)) continue;
+    const { op, from, fence, attempt, weight, previousHold } = serverHold;
     const { conversions = [], names = [] } = history.operations.get(op) ?? {};
     // An attempt normally keeps the same token, with two exceptions. A conversion may change the token (see the
     // `conversions` check). And if a call acquires multiple locks one at a time, their tokens may be replaced with a
@@ -53,7 +53,7 @@ const checkHeldOnce = perLock(({ history, name, serverHolds }, checkOptions, rep
 });
 
 /** An operation never joins the queue while it holds or waits for the lock. Checks only the last (newest) waiter. */
-const checkQueuedOnce = perLock(({ history, name, states }, _, report) => {
+const checkQueuedOnce = checkEachLock(({ history, name, states }, _, report) => {
   let previousQueue: readonly ServerWaiter[] = [];
   for (const { at, queue, holders } of states) {
     const newestWaiter = queue.at(-1);
@@ -61,11 +61,11 @@ const checkQueuedOnce = perLock(({ history, name, states }, _, report) => {
     previousQueue = queue;
     if (!newestWaiter || !hasJoined) continue;
     const { op } = newestWaiter;
-    const record = history.operations.get(op);
-    if (!record || history.faults.order.overlap(record.invoked.at, at)) continue;
+    const opRecord = history.operations.get(op);
+    if (!opRecord || history.faults.order.overlap(opRecord.invoked.at, at)) continue;
     // After a fault, an operation may hold the lock under an old attempt while it waits under a new one. This happens
     // if the call misses its lease and retries, and the request to release the old attempt is lost.
-    const hadFault = history.faults.affectingClient(record.client).overlap(record.invoked.at, at);
+    const hadFault = history.faults.affectingClient(opRecord.client).overlap(opRecord.invoked.at, at);
     const alreadyHolds = holders.some(
       (holder) =>
         holder.op === op && holder.until > at && (holder.attempt === newestWaiter.attempt || !hadFault),
@@ -76,25 +76,27 @@ const checkQueuedOnce = perLock(({ history, name, states }, _, report) => {
 });
 
 /** A canceled attempt never holds or waits for the lock, even if one of its requests arrives late. */
-export const withdrawalsCheck: HistoryCheck = perLock(({ history, name, states, withdrawn }, _, report) => {
-  const canceledAttempts = new Map<string, Withdrawn>();
-  let nextIndex = 0;
-  states.forEach(({ at, holders, queue }, i) => {
-    for (
-      let withdrawal = withdrawn[nextIndex];
-      withdrawal && withdrawal.state <= i;
-      withdrawal = withdrawn[++nextIndex]
-    )
-      canceledAttempts.set(attemptKey(withdrawal), withdrawal);
-    if (canceledAttempts.size === 0) return;
-    const checkEntry = (entry: { op: string; attempt?: string }, action: string) => {
-      const cancellation = canceledAttempts.get(attemptKey(entry));
-      if (!cancellation || history.faults.exclusion.overlap(cancellation.at, at)) return;
-      canceledAttempts.delete(attemptKey(entry));
-      const violationAt = Math.max(at, cancellation.at);
-      report`${violationAt}: ${{ op: entry.op }} had its request for ${{ name }} canceled at ${{ at: cancellation.at }}, but still ${action} the lock at ${{ at: violationAt }}`;
-    };
-    for (const holder of holders) if (holder.until > at) checkEntry(holder, "holds");
-    for (const waiter of queue) checkEntry(waiter, "waits for");
-  });
-});
+export const canceledAttemptsCheck: HistoryCheck = checkEachLock(
+  ({ history, name, states, withdrawn }, _, report) => {
+    const canceledAttempts = new Map<string, Withdrawn>();
+    let nextIndex = 0;
+    states.forEach(({ at, holders, queue }, i) => {
+      for (
+        let cancelEvent = withdrawn[nextIndex];
+        cancelEvent && cancelEvent.state <= i;
+        cancelEvent = withdrawn[++nextIndex]
+      )
+        canceledAttempts.set(attemptKey(cancelEvent), cancelEvent);
+      if (canceledAttempts.size === 0) return;
+      const checkHolderOrWaiter = (holderOrWaiter: { op: string; attempt?: string }, actionText: string) => {
+        const cancellation = canceledAttempts.get(attemptKey(holderOrWaiter));
+        if (!cancellation || history.faults.exclusion.overlap(cancellation.at, at)) return;
+        canceledAttempts.delete(attemptKey(holderOrWaiter));
+        const violationAt = Math.max(at, cancellation.at);
+        report`${violationAt}: ${{ op: holderOrWaiter.op }} had its request for ${{ name }} canceled at ${{ at: cancellation.at }}, but still ${actionText} the lock at ${{ at: violationAt }}`;
+      };
+      for (const holder of holders) if (holder.until > at) checkHolderOrWaiter(holder, "holds");
+      for (const waiter of queue) checkHolderOrWaiter(waiter, "waits for");
+    });
+  },
+);

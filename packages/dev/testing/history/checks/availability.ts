@@ -1,24 +1,24 @@
 import type { HistoryCheck } from "../check-types-and-reporter.ts";
 
 /** Two clocks may differ by 1.5%, and the holder shortens its lease by another 1.5%. */
-const MIN_DURATION_FACTOR = 0.97;
+const MIN_LEASE_FRACTION = 0.97;
 
 /** A renewing lease survives any outage that ends `recoveryMs` before the lease expires. */
 export const outagesCheck: HistoryCheck = ({ operations, faults }, { recoveryMs }, report) => {
   if (recoveryMs === undefined) return;
-  for (const record of operations.values()) {
-    const { op, invoked, granted, lost } = record;
+  for (const opRecord of operations.values()) {
+    const { op, invoked, granted, lost } = opRecord;
     const { ttlMs = 0, lastsMs = ttlMs } = invoked;
     if (!granted || !lost || lastsMs <= ttlMs || ttlMs < recoveryMs) continue;
     // Skip a loss that was reported after the holder started releasing, because the release itself may have ended the
     // lease on the server. This can happen during an update, where the client treats the lease as active until the
     // release returns.
-    if (record.releasing && record.releasing.at <= lost.at) continue;
+    if (opRecord.releasing && opRecord.releasing.at <= lost.at) continue;
     const recoveryStartAt = lost.at - recoveryMs;
-    if (recoveryStartAt < granted.at || lost.at >= invoked.at + lastsMs * MIN_DURATION_FACTOR - recoveryMs)
+    if (recoveryStartAt < granted.at || lost.at >= invoked.at + lastsMs * MIN_LEASE_FRACTION - recoveryMs)
       continue;
     const overlappingFaults = faults
-      .during(record, invoked.at, lost.at)
+      .during(opRecord, invoked.at, lost.at)
       .filter(({ only }) => only !== "notifications");
     if (overlappingFaults.some(({ only, at, until = at }) => only !== "requests" || until >= recoveryStartAt))
       continue;
@@ -48,8 +48,8 @@ export const availabilityCheck: HistoryCheck = ({ operations, faults }, checkOpt
     const { ttlMs = promptMs, waitMs = promptMs } = invoked;
     if (Math.min(ttlMs, waitMs) < promptMs) continue;
     // Ignore a pause that ended just as the call started.
-    const from = invoked.at + toleranceMs;
-    if (faults.wasAffected(client, from, Math.max(ended.at, from), aftermathMs)) continue;
+    const windowStartAt = invoked.at + toleranceMs;
+    if (faults.wasAffected(client, windowStartAt, Math.max(ended.at, windowStartAt), aftermathMs)) continue;
     report`${ended.at}: ${{ op }} was told at ${{ at: ended.at }} that the server was unavailable, though there was no fault`;
   }
 };

@@ -7,30 +7,30 @@ import {
 } from "../check-types-and-reporter.ts";
 import type { HistoryEvent } from "../event-types.ts";
 import { readHistory } from "../history.ts";
-import { once, withdrawalsCheck } from "./at-most-once.ts";
+import { canceledAttemptsCheck, once } from "./at-most-once.ts";
 import { availabilityCheck, outagesCheck } from "./availability.ts";
-import { finalPollCheck, successorsCheck } from "./dead-clients.ts";
+import { deadClientsCheck, finalPollCheck } from "./dead-clients.ts";
 import { fencedWritesCheck, fencesCheck } from "./fencing-tokens.ts";
 import {
   capacityCheck,
+  clientMatchesServerCheck,
   leaseDurationCheck,
   leaseRepliesCheck,
   lossDetectionCheck,
-  serverAgreementCheck,
 } from "./lease-validity.ts";
-import { leakedKeysCheck, leftoversCheck } from "./leftover-state.ts";
-import { livenessCheck, stallsCheck } from "./liveness.ts";
+import { leakedKeysCheck, leftoverStateCheck } from "./leftover-state.ts";
+import { idleLockCheck, livenessCheck } from "./liveness.ts";
 import { exclusionCheck, renewalCheck } from "./mutual-exclusion.ts";
 import { overtakingCheck, queueOrderCheck } from "./queue-order.ts";
 import {
   atomicHandoverCheck,
   claimWindowCheck,
+  grantNotificationCheck,
   queueEntriesCheck,
-  wakeUpsCheck,
 } from "./reservations-and-handover.ts";
-import { fullTtlCheck, leaseViewsCheck, lockDelayCheck } from "./ttl-and-lock-delay.ts";
+import { fullTtlCheck, lockDelayCheck, reportedLeaseStateCheck } from "./ttl-and-lock-delay.ts";
 import { rejectionsCheck } from "./unjustified-rejections.ts";
-import { conversionsCheck } from "./upgrades-and-downgrades.ts";
+import { upgradeDowngradeCheck } from "./upgrades-and-downgrades.ts";
 
 /** Time never goes backward, and each event belongs to a call. The other checks depend on this. */
 const wellFormedCheck: HistoryCheck = ({ events, operations }, _, report) => {
@@ -58,32 +58,32 @@ const CHECKS_BY_NAME = {
   "well-formed": wellFormedCheck,
   exclusion: exclusionCheck,
   capacity: capacityCheck,
-  agreement: serverAgreementCheck,
-  views: leaseViewsCheck,
+  agreement: clientMatchesServerCheck,
+  views: reportedLeaseStateCheck,
   "whole-lease": fullTtlCheck,
   "lock-delay": lockDelayCheck,
   fences: fencesCheck,
   effects: fencedWritesCheck,
   answers: leaseRepliesCheck,
-  conversions: conversionsCheck,
+  conversions: upgradeDowngradeCheck,
   queue: queueOrderCheck,
   places: queueEntriesCheck,
   overtaking: overtakingCheck,
   once,
-  withdrawals: withdrawalsCheck,
+  withdrawals: canceledAttemptsCheck,
   renewal: renewalCheck,
   claims: claimWindowCheck,
-  "wake-ups": wakeUpsCheck,
+  "wake-ups": grantNotificationCheck,
   "hand-on": atomicHandoverCheck,
-  successors: successorsCheck,
+  successors: deadClientsCheck,
   "last-look": finalPollCheck,
   lasting: leaseDurationCheck,
   outages: outagesCheck,
   availability: availabilityCheck,
   refusals: rejectionsCheck,
   loss: lossDetectionCheck,
-  leftovers: leftoversCheck,
-  stalls: stallsCheck,
+  leftovers: leftoverStateCheck,
+  stalls: idleLockCheck,
   liveness: livenessCheck,
   leaks: leakedKeysCheck,
 } satisfies Record<string, HistoryCheck>;

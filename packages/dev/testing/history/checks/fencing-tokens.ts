@@ -1,4 +1,4 @@
-import { type HistoryCheck, perLock, type ReportViolation } from "../check-types-and-reporter.ts";
+import { checkEachLock, type HistoryCheck, type ReportViolation } from "../check-types-and-reporter.ts";
 import type { Operation, ServerState } from "../event-types.ts";
 import { countWhile } from "../fault-intervals.ts";
 import { exclusionExemptFrom, type LockHistory } from "../history.ts";
@@ -13,7 +13,7 @@ import { weightAt } from "./upgrades-and-downgrades.ts";
  * - A's client received A before B's call started.
  * - A was received before B, and the two leases can't overlap.
  */
-export const fencesCheck: HistoryCheck = perLock((lock, _, report) => {
+export const fencesCheck: HistoryCheck = checkEachLock((lock, _, report) => {
   checkServerFences(lock, report);
   checkClientFences(lock, report);
 });
@@ -22,23 +22,23 @@ const NO_FENCING_TOKEN: Pick<FencingToken, "fence" | "op"> = { fence: Number.NEG
 
 function checkServerFences({ name, serverHolds }: LockHistory, report: ReportViolation): void {
   const opByFence = new Map<number, Operation>();
-  // Tokens issued by one script may be in any order, so compare each with `highestBeforeScript`, the highest token from
+  // Tokens issued by one script may be in any order, so compare each with `highestEarlierScriptToken`, the highest token from
   // earlier scripts.
-  let highestBeforeScript = NO_FENCING_TOKEN;
+  let highestEarlierScriptToken = NO_FENCING_TOKEN;
   let highestToken = NO_FENCING_TOKEN;
-  let currentScriptState: ServerState | undefined;
+  let currentServerState: ServerState | undefined;
   for (const { op, fence, from, firstState, weight, previousHold } of serverHolds.all) {
     if (fence === undefined) continue;
     if (previousHold?.fence === fence && weight > previousHold.weight)
       report`${from}: the server gave ${{ op }} more weight on ${{ name }} without a new fencing token (${fence})`;
     if (opByFence.get(fence) === op) continue;
-    if (firstState !== currentScriptState) highestBeforeScript = highestToken;
-    currentScriptState = firstState;
+    if (firstState !== currentServerState) highestEarlierScriptToken = highestToken;
+    currentServerState = firstState;
     const otherOp = opByFence.get(fence);
     if (otherOp !== undefined)
       report`${from}: the server gave fencing token ${fence} for ${{ name }} to both ${{ op: otherOp }} and ${{ op }}`;
-    else if (!(fence > highestBeforeScript.fence))
-      report`${from}: the server gave ${{ op }} fencing token ${fence} for ${{ name }} after giving token ${highestBeforeScript.fence} to ${{ op: highestBeforeScript.op }}`;
+    else if (!(fence > highestEarlierScriptToken.fence))
+      report`${from}: the server gave ${{ op }} fencing token ${fence} for ${{ name }} after giving token ${highestEarlierScriptToken.fence} to ${{ op: highestEarlierScriptToken.op }}`;
     opByFence.set(fence, op);
     if (fence > highestToken.fence) highestToken = { op, fence };
   }
@@ -46,24 +46,24 @@ function checkServerFences({ name, serverHolds }: LockHistory, report: ReportVio
 
 function checkClientFences(lock: LockHistory, report: ReportViolation): void {
   const { name } = lock;
-  const tokens = lock.granted.flatMap((record) => {
-    const isExempt = exclusionExemptFrom(lock, record) < Number.POSITIVE_INFINITY;
+  const tokens = lock.granted.flatMap((opRecord) => {
+    const isExemptFromExclusion = exclusionExemptFrom(lock, opRecord) < Number.POSITIVE_INFINITY;
     // Infer grant order from arrival order only if the token arrived while its lease was valid. A paused client may
     // receive its token after the lease has ended and later grants have been made. Such a late token can come from a
     // conversion, or from a grant that arrived while the client's clocks were stopped.
-    const { granted, trustedPeriod } = record;
+    const { granted, trustedPeriod } = opRecord;
     const arrivedInTime = granted && trustedPeriod && granted.until >= granted.at;
     const trustedUntil = arrivedInTime ? trustedPeriod.to : Number.NEGATIVE_INFINITY;
-    return listFences(record, name).map((token) => ({
+    return listFences(opRecord, name).map((token) => ({
       ...token,
       fence: granted?.fence ?? token.fence,
-      hasKnownOrder: !isExempt && token.at <= trustedUntil,
-      capacity: record.capacity,
+      hasKnownOrder: !isExemptFromExclusion && token.at <= trustedUntil,
+      capacity: opRecord.capacity,
     }));
   });
   const tokenByFence = new Map<number, FencingToken>();
   /** Each token that set a new maximum. */
-  const peakTokens: FencingToken[] = [];
+  const runningMaxTokens: FencingToken[] = [];
   let highestExclusiveToken = NO_FENCING_TOKEN;
   let highestOrderedToken = NO_FENCING_TOKEN;
 
@@ -77,20 +77,22 @@ function checkClientFences(lock: LockHistory, report: ReportViolation): void {
     // A downgrade may keep the same token.
     if (sameFenceToken?.op === op && weight <= sameFenceToken.weight) continue;
     const isExclusive = weight >= token.capacity;
-    const highestConflicting = isExclusive ? highestOrderedToken : highestExclusiveToken;
-    const earlierPeakCount = countWhile(
-      peakTokens.length,
-      (i) => (peakTokens[i] as FencingToken).index < token.requestIndex,
+    const highestConflictingToken = isExclusive ? highestOrderedToken : highestExclusiveToken;
+    const earlierMaxCount = countWhile(
+      runningMaxTokens.length,
+      (i) => (runningMaxTokens[i] as FencingToken).index < token.requestIndex,
     );
-    const highestBeforeRequest = peakTokens[earlierPeakCount - 1] ?? NO_FENCING_TOKEN;
+    const highestTokenBeforeRequest = runningMaxTokens[earlierMaxCount - 1] ?? NO_FENCING_TOKEN;
     const earlierToken =
-      hasKnownOrder && highestConflicting.fence >= fence ? highestConflicting : highestBeforeRequest;
+      hasKnownOrder && highestConflictingToken.fence >= fence
+        ? highestConflictingToken
+        : highestTokenBeforeRequest;
     if (sameFenceToken && sameFenceToken.op !== op)
       report`${at}: ${{ op }} got fencing token ${fence} for ${{ name }}, which ${{ op: sameFenceToken.op }} already has`;
     else if (fence <= earlierToken.fence)
       report`${at}: the lock gave ${{ op }} fencing token ${fence} for ${{ name }} after giving token ${earlierToken.fence} to ${{ op: earlierToken.op }}`;
     tokenByFence.set(fence, token);
-    if (fence > (peakTokens.at(-1) ?? NO_FENCING_TOKEN).fence) peakTokens.push(token);
+    if (fence > (runningMaxTokens.at(-1) ?? NO_FENCING_TOKEN).fence) runningMaxTokens.push(token);
     if (hasKnownOrder && fence > highestOrderedToken.fence) highestOrderedToken = token;
     if (hasKnownOrder && isExclusive && fence > highestExclusiveToken.fence) highestExclusiveToken = token;
   }
@@ -110,13 +112,13 @@ export const fencedWritesCheck: HistoryCheck = (history, _, report) => {
   for (const event of history.events) {
     if (event.type !== "effect" || event.fence === undefined || !event.accepted) continue;
     const { at, op, name, fence } = event;
-    const record = history.operations.get(op);
-    const isExclusive = !record || weightAt(record, at) >= record.capacity;
+    const opRecord = history.operations.get(op);
+    const isExclusive = !opRecord || weightAt(opRecord, at) >= opRecord.capacity;
     const highestWrites = highestWritesByLock.get(name) ?? {};
     highestWritesByLock.set(name, highestWrites);
-    const highestConflicting = isExclusive ? highestWrites.any : highestWrites.exclusive;
-    if (highestConflicting && fence < highestConflicting.fence)
-      report`${at}: a write by ${{ op }} to ${{ name }} with fencing token ${fence} was accepted after a write by ${{ op: highestConflicting.op }} with token ${highestConflicting.fence}`;
+    const highestConflictingWrite = isExclusive ? highestWrites.any : highestWrites.exclusive;
+    if (highestConflictingWrite && fence < highestConflictingWrite.fence)
+      report`${at}: a write by ${{ op }} to ${{ name }} with fencing token ${fence} was accepted after a write by ${{ op: highestConflictingWrite.op }} with token ${highestConflictingWrite.fence}`;
     if (!highestWrites.any || fence > highestWrites.any.fence) highestWrites.any = { op, fence };
     if (isExclusive && (!highestWrites.exclusive || fence > highestWrites.exclusive.fence))
       highestWrites.exclusive = { op, fence };

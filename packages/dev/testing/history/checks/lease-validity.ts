@@ -1,4 +1,4 @@
-import { formatTime, type HistoryCheck, perLock } from "../check-types-and-reporter.ts";
+import { checkEachLock, formatTime, type HistoryCheck } from "../check-types-and-reporter.ts";
 import type { Granted, Releasing } from "../event-types.ts";
 import { exclusionExemptFrom, type History } from "../history.ts";
 import { clampWeight, listFences, type OperationRecord } from "../operation-record.ts";
@@ -6,41 +6,41 @@ import type { ServerHold } from "../server-hold-periods.ts";
 import { listWeightPeriods, type WeightPeriod } from "./upgrades-and-downgrades.ts";
 
 /** A holder relies on a lease only while the server holds it, with at least that weight and the same fencing token. */
-export const serverAgreementCheck: HistoryCheck = perLock((lock, _, report) => {
+export const clientMatchesServerCheck: HistoryCheck = checkEachLock((lock, _, report) => {
   const { name, states, granted, serverHolds } = lock;
   if (states.length === 0) return;
-  for (const record of granted) {
-    const { op, trustedPeriod } = record;
-    const to = Math.min(trustedPeriod?.to ?? 0, exclusionExemptFrom(lock, record));
-    const holds = serverHolds.of(op);
-    for (const period of listWeightPeriods(record, to)) {
-      const gap = findCoverageGap(period, holds);
-      if (gap)
-        report`${gap.at}: ${{ op }} relied on ${{ name }} from ${{ at: period.from }} until ${{ at: period.to }}, but ${gap.text}`;
+  for (const opRecord of granted) {
+    const { op, trustedPeriod } = opRecord;
+    const reliedOnUntil = Math.min(trustedPeriod?.to ?? 0, exclusionExemptFrom(lock, opRecord));
+    const opServerHolds = serverHolds.of(op);
+    for (const period of listWeightPeriods(opRecord, reliedOnUntil)) {
+      const coverageGap = findCoverageGap(period, opServerHolds);
+      if (coverageGap)
+        report`${coverageGap.at}: ${{ op }} relied on ${{ name }} from ${{ at: period.from }} until ${{ at: period.to }}, but ${coverageGap.text}`;
     }
 
-    for (const { at, fence } of holds.length > 0 ? listFences(record, name) : [])
-      if (!holds.some((hold) => hold.fence === fence))
+    for (const { at, fence } of opServerHolds.length > 0 ? listFences(opRecord, name) : [])
+      if (!opServerHolds.some((hold) => hold.fence === fence))
         report`${at}: ${{ op }} got fencing token ${fence} for ${{ name }}, which the server did not issue to it`;
   }
 });
 
 function findCoverageGap(
   { from, to, weight }: WeightPeriod,
-  holds: readonly ServerHold[],
+  opServerHolds: readonly ServerHold[],
 ): { at: number; text: string } | undefined {
-  const sufficientHolds = holds.filter((hold) => hold.weight >= weight);
+  const sufficientHolds = opServerHolds.filter((hold) => hold.weight >= weight);
   let coveredUntil = from;
   for (const hold of sufficientHolds)
     if (hold.from <= coveredUntil) coveredUntil = Math.max(coveredUntil, hold.to);
   if (coveredUntil >= to) return undefined;
-  const nextStart = sufficientHolds.find((hold) => hold.from >= coveredUntil)?.from;
+  const nextHoldStartAt = sufficientHolds.find((hold) => hold.from >= coveredUntil)?.from;
   const text =
     coveredUntil > from
       ? `the server removed the lease at ${formatTime(coveredUntil)}`
-      : nextStart === undefined
+      : nextHoldStartAt === undefined
         ? "the server had no such lease"
-        : `the lease did not start on the server until ${formatTime(nextStart)}`;
+        : `the lease did not start on the server until ${formatTime(nextHoldStartAt)}`;
   return { at: coveredUntil, text };
 }
 
@@ -75,7 +75,7 @@ export const leaseRepliesCheck: HistoryCheck = (history, _, report) => {
 };
 
 /** The total weight that the server grants never exceeds the capacity. Expired leases do not count. */
-export const capacityCheck: HistoryCheck = perLock(({ name, states }, _, report) => {
+export const capacityCheck: HistoryCheck = checkEachLock(({ name, states }, _, report) => {
   for (const { at, holders, capacity } of states) {
     const liveHolders = holders.filter(({ until }) => until > at);
     const totalWeight = liveHolders.reduce((sum, holder) => sum + clampWeight(holder.weight), 0);
@@ -85,7 +85,7 @@ export const capacityCheck: HistoryCheck = perLock(({ name, states }, _, report)
 });
 
 /** Two clocks may differ by 1.5%, and the holder shortens its lease by another 1.5%. */
-const MIN_DURATION_FACTOR = 0.97;
+const MIN_LEASE_FRACTION = 0.97;
 
 /**
  * Without client or server faults, a lease lasts as long as requested, because the client confirms reservations and
@@ -99,7 +99,7 @@ export const leaseDurationCheck: HistoryCheck = (history, { promptMs, aftermathM
     // A lease lasting only a few round trips can expire before it's confirmed.
     if (
       Math.min(ttlMs, claimMs) < promptMs ||
-      lost.at >= granted.at + lastsMs * MIN_DURATION_FACTOR - promptMs
+      lost.at >= granted.at + lastsMs * MIN_LEASE_FRACTION - promptMs
     )
       continue;
     if (history.faults.wasAffected(client, granted.at, lost.at, aftermathMs)) continue;
@@ -114,8 +114,8 @@ export const leaseDurationCheck: HistoryCheck = (history, { promptMs, aftermathM
  * so before the lease is extended. Releasing a lost lease never reports success, unless the loss was undetectable.
  */
 export const lossDetectionCheck: HistoryCheck = (history, { toleranceMs }, report) => {
-  for (const record of history.operations.values()) {
-    const { op, client, granted, trustedPeriod, lost, released, releasing, lateExtension } = record;
+  for (const opRecord of history.operations.values()) {
+    const { op, client, granted, trustedPeriod, lost, released, releasing, lateExtension } = opRecord;
     if (!granted || trustedPeriod?.end !== "until") continue;
     const deadline = trustedPeriod.to + toleranceMs;
     if (deadline > history.lastAt) continue;
@@ -123,7 +123,7 @@ export const lossDetectionCheck: HistoryCheck = (history, { toleranceMs }, repor
       report`${at}: ${{ op }} had a lease that was only valid until ${{ at: trustedPeriod.to }}, but ${detail}`;
 
     const isLateRelease =
-      releasing && releasing.at > deadline && !isLossUndetectable(history, record, releasing, deadline);
+      releasing && releasing.at > deadline && !isLossUndetectable(history, opRecord, releasing, deadline);
     if (isLateRelease && released?.outcome === "released")
       reportViolation(released.at, "its release reported success after that");
     const wasFrozen =

@@ -1,14 +1,14 @@
-import { formatTime, type HistoryCheck, perLock } from "../check-types-and-reporter.ts";
+import { checkEachLock, formatTime, type HistoryCheck } from "../check-types-and-reporter.ts";
 import type { Fault, Operation } from "../event-types.ts";
 import { availableAt } from "../server-hold-periods.ts";
 
 export const livenessCheck: HistoryCheck = (history, checkOptions, report) => {
-  checkCallsEnd(history, checkOptions, report);
+  checkAcquiresFinish(history, checkOptions, report);
   checkWaitTimeouts(history, checkOptions, report);
 };
 
 /** After the last fault, each call ends, unless its client is dead. */
-const checkCallsEnd: HistoryCheck = (history, { livenessMs = Number.POSITIVE_INFINITY }, report) => {
+const checkAcquiresFinish: HistoryCheck = (history, { livenessMs = Number.POSITIVE_INFINITY }, report) => {
   const { quietAt, operations, faults, end, lastAt } = history;
   if (quietAt === undefined) return;
   for (const { op, client, invoked, granted, ended } of operations.values()) {
@@ -32,8 +32,8 @@ const SLOW_CLOCK_FACTOR = 1.02;
  */
 const checkWaitTimeouts: HistoryCheck = ({ operations, faults }, { promptMs, aftermathMs = 0 }, report) => {
   if (promptMs === undefined) return;
-  for (const record of operations.values()) {
-    const { op, client, names, invoked, granted, ended } = record;
+  for (const opRecord of operations.values()) {
+    const { op, client, names, invoked, granted, ended } = opRecord;
     const endedAt = (granted ?? ended)?.at;
     if (invoked.waitMs === undefined || endedAt === undefined || names.length > 1) continue;
     const responseDeadline = invoked.at + promptMs;
@@ -41,7 +41,7 @@ const checkWaitTimeouts: HistoryCheck = ({ operations, faults }, { promptMs, aft
     const waitDeadline = responseDeadline + invoked.waitMs * SLOW_CLOCK_FACTOR;
     if (endedAt <= waitDeadline + promptMs || downtime.overlap(endedAt - promptMs, endedAt)) continue;
     if (downtime.startsBetween(invoked.at, responseDeadline)) continue;
-    if (!faults.during(record, invoked.at - aftermathMs, endedAt).every(preservesWaitTimeout)) continue;
+    if (!faults.during(opRecord, invoked.at - aftermathMs, endedAt).every(preservesWaitTimeout)) continue;
     report`${endedAt}: ${{ op }} was invoked at ${{ at: invoked.at }} with a maximum wait of ${invoked.waitMs} ms, but did not end until ${{ at: endedAt }}`;
   }
 };
@@ -59,63 +59,67 @@ function preservesWaitTimeout({ breaks, only, clockStopped }: Fault): boolean {
  * free for at most `idleMs`. If the history records all faults, the lock may stay free for at most `promptMs`, unless a
  * fault affects that waiter.
  */
-export const stallsCheck: HistoryCheck = (history, checkOptions, report) => {
+export const idleLockCheck: HistoryCheck = (history, checkOptions, report) => {
   checkIdleAfterFaults(history, checkOptions, report);
-  checkFaultFreeStalls(history, checkOptions, report);
+  checkIdleWithoutFaults(history, checkOptions, report);
 };
 
-const checkIdleAfterFaults = perLock(({ history, name, states }, { idleMs }, report) => {
+const checkIdleAfterFaults = checkEachLock(({ history, name, states }, { idleMs }, report) => {
   const { quietAt, operations, faults, lastAt } = history;
   if (quietAt === undefined || idleMs === undefined) return;
-  let freeSince: { first: Operation; at: number } | undefined;
-  states.forEach((state, i) => {
-    const nextAt = states[i + 1]?.at ?? lastAt;
-    const firstWaiter = state.queue[0] && operations.get(state.queue[0].op);
+  let idlePeriod: { first: Operation; at: number } | undefined;
+  states.forEach((serverState, i) => {
+    const nextStateAt = states[i + 1]?.at ?? lastAt;
+    const firstWaiter = serverState.queue[0] && operations.get(serverState.queue[0].op);
     const freeAt = firstWaiter
-      ? Math.max(availableAt(state, firstWaiter.weight), quietAt)
+      ? Math.max(availableAt(serverState, firstWaiter.weight), quietAt)
       : Number.POSITIVE_INFINITY;
-    if (!firstWaiter || freeAt >= nextAt) {
-      freeSince = undefined;
+    if (!firstWaiter || freeAt >= nextStateAt) {
+      idlePeriod = undefined;
       return;
     }
-    if (freeSince?.first !== firstWaiter.op) freeSince = { first: firstWaiter.op, at: freeAt };
-    const from = freeSince.at;
+    if (idlePeriod?.first !== firstWaiter.op) idlePeriod = { first: firstWaiter.op, at: freeAt };
+    const idleStartAt = idlePeriod.at;
     // The lock may stay free if no waiter is polling. A waiter doesn't poll if it's dead, or if it already acquired the
     // lock and its queue entry came from a late duplicate request.
-    const hasLiveWaiter = state.queue.some(({ op }) => {
-      const record = operations.get(op);
-      if (!record || record.ended || (record.granted && record.granted.at <= from)) return false;
-      return !faults.downtime(record.client).overlap(from, nextAt);
+    const hasLiveWaiter = serverState.queue.some(({ op }) => {
+      const opRecord = operations.get(op);
+      if (!opRecord || opRecord.ended || (opRecord.granted && opRecord.granted.at <= idleStartAt))
+        return false;
+      return !faults.downtime(opRecord.client).overlap(idleStartAt, nextStateAt);
     });
-    if (!hasLiveWaiter || nextAt <= from + idleMs) return;
-    report`${from + idleMs}: ${{ name }} was free from ${{ at: from }} until ${{ at: nextAt }} while ${{ op: firstWaiter.op }} waited for it`;
+    if (!hasLiveWaiter || nextStateAt <= idleStartAt + idleMs) return;
+    report`${idleStartAt + idleMs}: ${{ name }} was free from ${{ at: idleStartAt }} until ${{ at: nextStateAt }} while ${{ op: firstWaiter.op }} waited for it`;
   });
 });
 
-const checkFaultFreeStalls = perLock(({ history, name, states }, { promptMs, aftermathMs }, report) => {
-  if (promptMs === undefined || aftermathMs === undefined) return;
-  const { operations, faults, lastAt } = history;
-  let firstWaiter: { readonly op: Operation; readonly since: number; free: number } | undefined;
-  states.forEach((state, i) => {
-    const record = state.queue[0] && operations.get(state.queue[0].op);
-    if (!record) {
-      firstWaiter = undefined;
-      return;
-    }
-    const { op, client, weight, ended, granted } = record;
-    const nextAt = states[i + 1]?.at ?? lastAt;
-    const freeAt = availableAt(state, weight);
-    if (firstWaiter?.op !== op) firstWaiter = { op, since: state.at, free: freeAt };
-    // If the lock was already free and nobody jumped the queue, keep the earlier time.
-    else if (firstWaiter.free > state.at || freeAt > state.at) firstWaiter.free = freeAt;
-    const deadline = firstWaiter.free + promptMs;
-    if (deadline >= nextAt || (ended && ended.at <= deadline) || (granted && granted.at <= deadline)) return;
-    if (
-      faults.wasAffected(client, firstWaiter.since, deadline, aftermathMs) ||
-      faults.missingMessages(client).overlap(firstWaiter.since, deadline)
-    )
-      return;
-    report`${deadline}: ${{ name }} was free from ${{ at: firstWaiter.free }} until ${{ at: nextAt }}, and op ${op}, the first waiter, did not notice${{ besides: [op] }}`;
-    firstWaiter = { op, since: nextAt, free: Number.POSITIVE_INFINITY };
-  });
-});
+const checkIdleWithoutFaults = checkEachLock(
+  ({ history, name, states }, { promptMs, aftermathMs }, report) => {
+    if (promptMs === undefined || aftermathMs === undefined) return;
+    const { operations, faults, lastAt } = history;
+    let firstWaiter: { readonly op: Operation; readonly since: number; free: number } | undefined;
+    states.forEach((serverState, i) => {
+      const opRecord = serverState.queue[0] && operations.get(serverState.queue[0].op);
+      if (!opRecord) {
+        firstWaiter = undefined;
+        return;
+      }
+      const { op, client, weight, ended, granted } = opRecord;
+      const nextStateAt = states[i + 1]?.at ?? lastAt;
+      const freeAt = availableAt(serverState, weight);
+      if (firstWaiter?.op !== op) firstWaiter = { op, since: serverState.at, free: freeAt };
+      // If the lock was already free and nobody jumped the queue, keep the earlier time.
+      else if (firstWaiter.free > serverState.at || freeAt > serverState.at) firstWaiter.free = freeAt;
+      const deadline = firstWaiter.free + promptMs;
+      if (deadline >= nextStateAt || (ended && ended.at <= deadline) || (granted && granted.at <= deadline))
+        return;
+      if (
+        faults.wasAffected(client, firstWaiter.since, deadline, aftermathMs) ||
+        faults.missingMessages(client).overlap(firstWaiter.since, deadline)
+      )
+        return;
+      report`${deadline}: ${{ name }} was free from ${{ at: firstWaiter.free }} until ${{ at: nextStateAt }}, and op ${op}, the first waiter, did not notice${{ besides: [op] }}`;
+      firstWaiter = { op, since: nextStateAt, free: Number.POSITIVE_INFINITY };
+    });
+  },
+);

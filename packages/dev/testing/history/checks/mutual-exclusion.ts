@@ -1,4 +1,4 @@
-import { type HistoryCheck, perLock } from "../check-types-and-reporter.ts";
+import { checkEachLock, type HistoryCheck } from "../check-types-and-reporter.ts";
 import { exclusionExemptFrom, type History, type LockHistory } from "../history.ts";
 import type { OperationRecord } from "../operation-record.ts";
 import { listWeightPeriods, type WeightPeriod } from "./upgrades-and-downgrades.ts";
@@ -12,18 +12,18 @@ interface LeaseSpan extends WeightPeriod {
  * end times of the lock's leases in order. If one lease ends at the same time as another starts, the end is processed
  * first.
  */
-export const exclusionCheck: HistoryCheck = perLock((lock, _, report) => {
+export const exclusionCheck: HistoryCheck = checkEachLock((lock, _, report) => {
   const { name } = lock;
-  const spansByStart = listSpans(lock);
+  const spansByStart = listLeaseSpans(lock);
   const spansByEnd = [...spansByStart].sort((a, b) => a.to - b.to);
   const activeSpans = new Set<LeaseSpan>();
   let totalWeight = 0;
-  let endedCount = 0;
+  let endedSpanCount = 0;
   for (const span of spansByStart) {
     for (
-      let endingSpan = spansByEnd[endedCount];
+      let endingSpan = spansByEnd[endedSpanCount];
       endingSpan && endingSpan.to <= span.from;
-      endingSpan = spansByEnd[++endedCount]
+      endingSpan = spansByEnd[++endedSpanCount]
     )
       if (activeSpans.delete(endingSpan)) totalWeight -= endingSpan.weight;
     activeSpans.add(span);
@@ -42,10 +42,10 @@ export const exclusionCheck: HistoryCheck = perLock((lock, _, report) => {
   }
 });
 
-function listSpans(lock: LockHistory): LeaseSpan[] {
+function listLeaseSpans(lock: LockHistory): LeaseSpan[] {
   const allSpans = lock.granted.flatMap((record) => {
-    const to = Math.min(record.trustedPeriod?.to ?? 0, exclusionExemptFrom(lock, record));
-    return listWeightPeriods(record, to).map((period) => ({ record, ...period }));
+    const reliedOnUntil = Math.min(record.trustedPeriod?.to ?? 0, exclusionExemptFrom(lock, record));
+    return listWeightPeriods(record, reliedOnUntil).map((period) => ({ record, ...period }));
   });
   return allSpans.sort((a, b) => a.from - b.from);
 }
@@ -54,17 +54,17 @@ function listSpans(lock: LockHistory): LeaseSpan[] {
  * A lease's remaining time never exceeds the longest requested TTL, because renewals don't accumulate. Renewals also
  * stop after the maximum hold time.
  */
-export const renewalCheck: HistoryCheck = perLock(({ history, name, states }, checkOptions, report) => {
+export const renewalCheck: HistoryCheck = checkEachLock(({ history, name, states }, checkOptions, report) => {
   const { toleranceMs, promptMs = Number.POSITIVE_INFINITY } = checkOptions;
   const reportedOps = new Set<string>();
   for (const { at, holders } of states)
     for (const { op, until } of holders) {
-      const record = history.operations.get(op);
-      if (!record || reportedOps.has(op)) continue;
-      const ttlMs = longestTtl(record, at);
-      if (until > maxHoldDeadline(history, record, at, promptMs))
-        report`${at}: the server holds ${{ name }} for ${{ op }} until ${{ at: until }}, though the lease is limited to ${record.invoked.lastsMs} ms`;
-      else if (until > at + ttlMs + toleranceMs && !history.faults.exclusion.overlap(record.invoked.at, at))
+      const opRecord = history.operations.get(op);
+      if (!opRecord || reportedOps.has(op)) continue;
+      const ttlMs = longestTtl(opRecord, at);
+      if (until > maxHoldDeadline(history, opRecord, at, promptMs))
+        report`${at}: the server holds ${{ name }} for ${{ op }} until ${{ at: until }}, though the lease is limited to ${opRecord.invoked.lastsMs} ms`;
+      else if (until > at + ttlMs + toleranceMs && !history.faults.exclusion.overlap(opRecord.invoked.at, at))
         report`${at}: the server holds ${{ name }} for ${{ op }} until ${{ at: until }}, which exceeds the longest requested TTL (${ttlMs} ms from ${{ at }})`;
       else continue;
       reportedOps.add(op);
@@ -81,25 +81,26 @@ const SLOW_CLOCK_FACTOR = 1.02;
 function maxHoldDeadline(
   { faults }: History,
   { client, invoked, granted, extending }: OperationRecord,
-  at: number,
-  promptMs: number,
+  timestamp: number,
+  maxRequestDelayMs: number,
 ): number {
   const { lastsMs, ttlMs = 0, claimMs = 0 } = invoked;
   if (
     lastsMs === undefined ||
     !granted ||
     extending.length > 0 ||
-    faults.affectingClient(client).overlap(invoked.at, at)
+    faults.affectingClient(client).overlap(invoked.at, timestamp)
   )
     return Number.POSITIVE_INFINITY;
   // The hold time starts when the client confirms the grant, which can take up to one claim window. If the lease
   // doesn't renew, add that window to the limit.
   const confirmWindowMs = lastsMs > ttlMs ? 0 : claimMs;
-  return granted.at + confirmWindowMs + Math.max(lastsMs, ttlMs) * SLOW_CLOCK_FACTOR + promptMs;
+  return granted.at + confirmWindowMs + Math.max(lastsMs, ttlMs) * SLOW_CLOCK_FACTOR + maxRequestDelayMs;
 }
 
-function longestTtl({ invoked, extending }: OperationRecord, at: number): number {
-  let longestMs = invoked.ttlMs ?? Number.POSITIVE_INFINITY;
-  for (const extension of extending) if (extension.at <= at) longestMs = Math.max(longestMs, extension.ttlMs);
-  return longestMs;
+function longestTtl({ invoked, extending }: OperationRecord, timestamp: number): number {
+  let longestTtlMs = invoked.ttlMs ?? Number.POSITIVE_INFINITY;
+  for (const extension of extending)
+    if (extension.at <= timestamp) longestTtlMs = Math.max(longestTtlMs, extension.ttlMs);
+  return longestTtlMs;
 }

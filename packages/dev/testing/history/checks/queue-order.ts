@@ -1,6 +1,6 @@
 import {
+  checkEachLock,
   type HistoryCheck,
-  perLock,
   type ReportViolation,
   type ResolvedCheckOptions,
 } from "../check-types-and-reporter.ts";
@@ -13,18 +13,18 @@ import { compareQueues, type QueueChange, sameWaiter } from "../server-hold-peri
  * Checks FIFO order in the server states: no request overtakes waiters, waiters keep their order, and no queue entry
  * disappears without a reason.
  */
-export const queueOrderCheck: HistoryCheck = perLock((lock, checkOptions, report) => {
+export const queueOrderCheck: HistoryCheck = checkEachLock((lock, checkOptions, report) => {
   let previousState: ServerState | undefined;
-  for (const state of lock.states) {
+  for (const serverState of lock.states) {
     // Skip changes during a fault that loses queue entries.
-    if (previousState && !lock.history.faults.order.startsBetween(previousState.at, state.at)) {
-      const queueChange = compareQueues(previousState.queue, state.queue);
+    if (previousState && !lock.history.faults.order.startsBetween(previousState.at, serverState.at)) {
+      const queueChange = compareQueues(previousState.queue, serverState.queue);
       if (queueChange.left.length > 0 || queueChange.joined.length > 0)
-        checkPositions(lock, queueChange, previousState, state, checkOptions, report);
+        checkPositions(lock, queueChange, previousState, serverState, checkOptions, report);
       if (previousState.queue.length > queueChange.left.length)
-        checkGrantOrder(lock, previousState, state, queueChange.left, checkOptions, report);
+        checkGrantOrder(lock, previousState, serverState, queueChange.left, checkOptions, report);
     }
-    previousState = state;
+    previousState = serverState;
   }
 });
 
@@ -32,21 +32,21 @@ function checkPositions(
   lock: LockHistory,
   { left, joined, joinedAheadCount }: QueueChange,
   previousState: ServerState,
-  state: ServerState,
+  serverState: ServerState,
   checkOptions: ResolvedCheckOptions,
   report: ReportViolation,
 ): void {
-  const { at } = state;
-  const reportViolation = ({ op }: ServerWaiter, action: string) =>
-    report`${at}: ${{ op }} ${action} the queue for ${{ name: lock.name }} at ${{ at }}`;
+  const { at } = serverState;
+  const reportViolation = ({ op }: ServerWaiter, actionText: string) =>
+    report`${at}: ${{ op }} ${actionText} the queue for ${{ name: lock.name }} at ${{ at }}`;
 
   const isSkipped = (waiter: ServerWaiter, { aside = [] }: ServerState) =>
     aside.some((other) => sameWaiter(other, waiter));
   for (const waiter of left) {
     // A skipped waiter leaves `queue` for `aside`, but doesn't lose its position.
-    if (isSkipped(waiter, state)) continue;
+    if (isSkipped(waiter, serverState)) continue;
     const hasMovedBack = joined.some((other) => sameWaiter(other, waiter));
-    if (!mayLeaveQueue(lock, waiter, state, checkOptions))
+    if (!mayLeaveQueue(lock, waiter, serverState, checkOptions))
       reportViolation(
         waiter,
         hasMovedBack ? "fell behind others in" : "never got the lock but was removed from",
@@ -63,14 +63,14 @@ function mayLeaveQueue(
   { at, holders }: ServerState,
   { toleranceMs, promptMs = toleranceMs }: ResolvedCheckOptions,
 ): boolean {
-  const record = history.operations.get(op);
-  if (!record || hasGivenUp(record, at, toleranceMs)) return true;
+  const opRecord = history.operations.get(op);
+  if (!opRecord || hasGivenUp(opRecord, at, toleranceMs)) return true;
   if (holders.some((holder) => holder.op === op) || serverHolds.of(op).some(({ from }) => from < at))
     return true;
   // Accept a cancellation recorded shortly after the waiter left. An interrupted script may have removed the waiter
   // before the client retried the cancellation.
-  if (withdrawn.some((withdrawal) => withdrawal.op === op && withdrawal.at <= at + promptMs)) return true;
-  const { invoked, client } = record;
+  if (withdrawn.some((cancelEvent) => cancelEvent.op === op && cancelEvent.at <= at + promptMs)) return true;
+  const { invoked, client } = opRecord;
   return (
     history.faults.order.overlap(invoked.at, at) || history.faults.downtime(client).overlap(invoked.at, at)
   );
@@ -80,11 +80,12 @@ function mayLeaveQueue(
 const FAST_CLOCK_FACTOR = 0.99;
 
 /** Whether the wait was over by `at`. If `waitMs` is unknown, any call that ended counts. */
-function hasGivenUp({ invoked, ended }: OperationRecord, at: number, toleranceMs: number): boolean {
+function hasGivenUp({ invoked, ended }: OperationRecord, timestamp: number, toleranceMs: number): boolean {
   const { waitMs } = invoked;
   if (waitMs === undefined) return ended !== undefined;
   return (
-    (ended && ended.at <= at + toleranceMs) || at >= invoked.at + waitMs * FAST_CLOCK_FACTOR - toleranceMs
+    (ended && ended.at <= timestamp + toleranceMs) ||
+    timestamp >= invoked.at + waitMs * FAST_CLOCK_FACTOR - toleranceMs
   );
 }
 
@@ -109,8 +110,8 @@ function checkGrantOrder(
     const position = previousState.queue.findIndex((waiter) => sameWaiter(waiter, holder));
     const waitersAhead = position < 0 ? previousState.queue : previousState.queue.slice(0, position);
     const overtakenWaiter = waitersAhead.find((waiter) => {
-      const record = history.operations.get(waiter.op);
-      return !departedWaiters.includes(waiter) && record && !hasGivenUp(record, at, toleranceMs);
+      const opRecord = history.operations.get(waiter.op);
+      return !departedWaiters.includes(waiter) && opRecord && !hasGivenUp(opRecord, at, toleranceMs);
     });
     if (overtakenWaiter)
       report`${at}: ${{ op: holder.op }} was granted ${{ name }} at ${{ at }} ahead of ${{ op: overtakenWaiter.op }}, which had waited longer`;
@@ -124,43 +125,43 @@ function checkGrantOrder(
  * Applies only to exclusive leases, since non-exclusive ones can overlap. Skipped if the history has server states,
  * which show the order more precisely.
  */
-export const overtakingCheck: HistoryCheck = perLock(({ history, name, states, asked }, _, report) => {
+export const overtakingCheck: HistoryCheck = checkEachLock(({ history, name, states, asked }, _, report) => {
   if (states.length > 0) return;
   const isFairExclusiveGrant = ({ fair, waits, exclusive, granted }: OperationRecord) =>
     fair && waits && exclusive && granted;
-  const queuedIndex = ({ queued }: OperationRecord) => queued?.index ?? 0;
+  const queuedEventIndex = ({ queued }: OperationRecord) => queued?.index ?? 0;
   const waiters = asked
-    .filter((record) => record.queued && isFairExclusiveGrant(record) && isFaultFree(history, record))
-    .sort((a, b) => queuedIndex(a) - queuedIndex(b));
+    .filter((opRecord) => opRecord.queued && isFairExclusiveGrant(opRecord) && isFaultFree(history, opRecord))
+    .sort((a, b) => queuedEventIndex(a) - queuedEventIndex(b));
   // Fencing tokens, if any, show the server's grant order.
-  const hasFences = waiters.every((record) => findFence(record, name) !== undefined);
-  const grantOrder = (record: OperationRecord) =>
-    (hasFences ? findFence(record, name) : record.granted?.index) ?? 0;
+  const hasFences = waiters.every((opRecord) => findFence(opRecord, name) !== undefined);
+  const grantOrder = (opRecord: OperationRecord) =>
+    (hasFences ? findFence(opRecord, name) : opRecord.granted?.index) ?? 0;
 
   let lastGrantedWaiter: OperationRecord | undefined;
   let nextIndex = 0;
-  for (const record of asked) {
+  for (const opRecord of asked) {
     for (
       let waiter = waiters[nextIndex];
-      waiter && queuedIndex(waiter) < record.invoked.index;
+      waiter && queuedEventIndex(waiter) < opRecord.invoked.index;
       waiter = waiters[++nextIndex]
     )
       if (!lastGrantedWaiter || grantOrder(waiter) > grantOrder(lastGrantedWaiter))
         lastGrantedWaiter = waiter;
     if (
       !lastGrantedWaiter ||
-      !isFairExclusiveGrant(record) ||
-      grantOrder(record) >= grantOrder(lastGrantedWaiter)
+      !isFairExclusiveGrant(opRecord) ||
+      grantOrder(opRecord) >= grantOrder(lastGrantedWaiter)
     )
       continue;
-    report`${record.granted?.at ?? 0}: ${{ op: record.op }} was granted ${{ name }} before ${{ op: lastGrantedWaiter.op }}, though the latter was already queued when the former started`;
+    report`${opRecord.granted?.at ?? 0}: ${{ op: opRecord.op }} was granted ${{ name }} before ${{ op: lastGrantedWaiter.op }}, though the latter was already queued when the former started`;
   }
 });
 
 function isFaultFree(history: History, { client, queued, granted }: OperationRecord): boolean {
-  const [from, to] = [queued?.at ?? 0, granted?.at ?? 0];
+  const [queuedAt, grantedAt] = [queued?.at ?? 0, granted?.at ?? 0];
   return (
-    !history.faults.affectingClient(client).overlap(from, to) &&
-    !history.faults.missingMessages(client).overlap(from, to)
+    !history.faults.affectingClient(client).overlap(queuedAt, grantedAt) &&
+    !history.faults.missingMessages(client).overlap(queuedAt, grantedAt)
   );
 }

@@ -15,12 +15,12 @@ describe("the `claims` history check", () => {
   const waits = serverState(10, [b1.holds(50, 1)], ["a1"]);
   const check = (...events: HistoryEvent[]) =>
     findViolations("claims", [a1.invokes(0), waits, ...events], { claimMs: 20 });
-  const letIn = serverState(50, [a1.holds(70, 2)]);
+  const granted = serverState(50, [a1.holds(70, 2)]);
   const longer = serverState(60, [a1.holds(160, 2)]);
   const long = serverState(50, [a1.holds(100, 2)]);
 
   it("reports a lock reserved for a waiter for longer than the claim window", () => {
-    expect(check(letIn, serverState(70, []))).toEqual([]);
+    expect(check(granted, serverState(70, []))).toEqual([]);
     expect(check(long)).toEqual([
       'op a1 (client a) was granted "x" from the queue at 50 until 100, longer than the claim window of 20 ms',
     ]);
@@ -29,23 +29,23 @@ describe("the `claims` history check", () => {
 
   it("accepts a lease longer than the claim window only if the waiter's own request created it", () => {
     expect(check({ ...long, requestedBy: ["a1"] })).toEqual([]);
-    expect(check(letIn, { ...longer, requestedBy: ["a1"] })).toEqual([]);
+    expect(check(granted, { ...longer, requestedBy: ["a1"] })).toEqual([]);
     expect(check({ ...long, requestedBy: ["b1"] })).toHaveLength(1);
   });
 
   it("reports a reservation that is extended even though the client never claimed it", () => {
-    expect(check(letIn, longer)).toEqual([
+    expect(check(granted, longer)).toEqual([
       'op a1 (client a) was granted "x" from the queue at 50 and kept it until 160, longer than the claim window of 20 ms, though its client never claimed it',
     ]);
-    expect(check(letIn, a1.granted(55, 69, 2), longer)).toEqual([]);
-    expect(check(letIn, longer, a1.granted(155, 169, 3))).toHaveLength(1);
-    expect(check(letIn, longer, serverState(65, []))).toEqual([]);
+    expect(check(granted, a1.granted(55, 69, 2), longer)).toEqual([]);
+    expect(check(granted, longer, a1.granted(155, 169, 3))).toHaveLength(1);
+    expect(check(granted, longer, serverState(65, []))).toEqual([]);
   });
 
   it("accepts a renewed lease that the server granted a second time after it had lost data", () => {
     const held = a1.granted(20, 169, 1);
-    expect(check(held, fault(30, "exclusion"), letIn, longer)).toEqual([]);
-    expect(check(held, letIn, longer)).toHaveLength(1);
+    expect(check(held, fault(30, "exclusion"), granted, longer)).toEqual([]);
+    expect(check(held, granted, longer)).toHaveLength(1);
   });
 
   it("uses the call's own claimMs, and ignores calls that have fair: false or never queued", () => {
@@ -158,36 +158,37 @@ describe("the `wake-ups` history check", () => {
   const waits = [a1.invokes(0, { claimMs: 100, ttlMs: 1000 }), serverState(10, [b1.holds(500, 1)], ["a1"])];
   const check = (...events: HistoryEvent[]) =>
     findViolations("wake-ups", [...waits, ...events, endEvent(2000)], { promptMs: 50, aftermathMs: 30 });
-  const letIn = serverState(200, [a1.holds(300, 2)]);
+  const granted = serverState(200, [a1.holds(300, 2)]);
 
   it("reports a waiter that doesn't learn of its grant before the claim window ends", () => {
-    expect(check(letIn, a1.granted(210, 290, 2))).toEqual([]);
-    expect(check(letIn)).toEqual([
+    expect(check(granted, a1.granted(210, 290, 2))).toEqual([]);
+    expect(check(granted)).toEqual([
       'op a1 (client a) was granted "x" from the queue at 200 but had not found out by 305',
     ]);
-    expect(check(letIn, a1.granted(310, 390, 2))).toHaveLength(1);
-    expect(check(letIn, serverState(250, [a1.holds(1250, 2)])), "confirmed").toEqual([]);
-    expect(check(letIn, serverState(250, [a1.holds(1250, 2)]), serverState(260, [])), "and released").toEqual(
-      [],
-    );
-    expect(check(letIn, serverState(260, [])), "only taken away").toHaveLength(1);
+    expect(check(granted, a1.granted(310, 390, 2))).toHaveLength(1);
+    expect(check(granted, serverState(250, [a1.holds(1250, 2)])), "confirmed").toEqual([]);
+    expect(
+      check(granted, serverState(250, [a1.holds(1250, 2)]), serverState(260, [])),
+      "and released",
+    ).toEqual([]);
+    expect(check(granted, serverState(260, [])), "only taken away").toHaveLength(1);
   });
 
   it("ignores waiters that gave up, couldn't receive notifications, had a fault, or already got the lock", () => {
-    expect(check(letIn, a1.failed(220))).toEqual([]);
-    expect(check(fault(100, "listening", { client: "a", until: 5000 }), letIn)).toEqual([]);
-    expect(check(fault(180, "nothing", { client: "a" }), letIn)).toEqual([]);
-    expect(check(fault(160, "nothing", { client: "a" }), letIn)).toHaveLength(1);
-    expect(check(fault(150, "nothing", { client: "c" }), letIn)).toHaveLength(1);
-    expect(check(a1.granted(150, 190, 1), letIn)).toEqual([]);
+    expect(check(granted, a1.failed(220))).toEqual([]);
+    expect(check(fault(100, "listening", { client: "a", until: 5000 }), granted)).toEqual([]);
+    expect(check(fault(180, "nothing", { client: "a" }), granted)).toEqual([]);
+    expect(check(fault(160, "nothing", { client: "a" }), granted)).toHaveLength(1);
+    expect(check(fault(150, "nothing", { client: "c" }), granted)).toHaveLength(1);
+    expect(check(a1.granted(150, 190, 1), granted)).toEqual([]);
   });
 
   it("uses a fault's own recovery period (feltMs) instead of the default aftermathMs", () => {
     const broken = (at: number, feltMs: number) => fault(at, "nothing", { client: "a", feltMs });
-    expect(check(broken(180, 10), letIn)).toHaveLength(1);
-    expect(check(broken(180, 30), letIn)).toEqual([]);
-    expect(check(broken(100, 90), letIn)).toHaveLength(1);
-    expect(check(broken(100, 110), letIn)).toEqual([]);
-    expect(check(fault(100, "nothing", { until: 150, feltMs: 60 }), letIn)).toEqual([]);
+    expect(check(broken(180, 10), granted)).toHaveLength(1);
+    expect(check(broken(180, 30), granted)).toEqual([]);
+    expect(check(broken(100, 90), granted)).toHaveLength(1);
+    expect(check(broken(100, 110), granted)).toEqual([]);
+    expect(check(fault(100, "nothing", { until: 150, feltMs: 60 }), granted)).toEqual([]);
   });
 });

@@ -1,4 +1,4 @@
-import { type HistoryCheck, perLock } from "../check-types-and-reporter.ts";
+import { checkEachLock, type HistoryCheck } from "../check-types-and-reporter.ts";
 import type { LockHistory } from "../history.ts";
 import { clampWeight, type OperationRecord } from "../operation-record.ts";
 
@@ -10,13 +10,13 @@ import { clampWeight, type OperationRecord } from "../operation-record.ts";
  * looks only at the server state when the call returns. A later extension doesn't count, because the client might never
  * send it.
  */
-export const fullTtlCheck: HistoryCheck = perLock(
+export const fullTtlCheck: HistoryCheck = checkEachLock(
   (lock, { travelMs, toleranceMs, aftermathMs = 0 }, report) => {
     if (travelMs === undefined) return;
     const { history, name, serverHolds } = lock;
-    for (const record of lock.granted) {
-      const { op, invoked, granted } = record;
-      const holder = granted && holderAt(lock, record, granted.at);
+    for (const opRecord of lock.granted) {
+      const { op, invoked, granted } = opRecord;
+      const holder = granted && holderAt(lock, opRecord, granted.at);
       if (!granted || !holder || invoked.ttlMs === undefined) continue;
       const holdStartedAt =
         serverHolds.of(op).find(({ attempt }) => attempt === holder.attempt)?.from ?? invoked.at;
@@ -24,9 +24,9 @@ export const fullTtlCheck: HistoryCheck = perLock(
       // a call for multiple locks, any fault can cause such a delay: one lock is already held while the request for
       // another is retried.
       const mayBeDelayed =
-        record.names.length > 1
-          ? history.faults.wasAffected(record.client, holdStartedAt, granted.at, aftermathMs)
-          : history.faults.delayedResponses(record.client).overlap(holdStartedAt, granted.at);
+        opRecord.names.length > 1
+          ? history.faults.wasAffected(opRecord.client, holdStartedAt, granted.at, aftermathMs)
+          : history.faults.delayedResponses(opRecord.client).overlap(holdStartedAt, granted.at);
       const ttlStartedAt = mayBeDelayed ? holdStartedAt : Math.max(holdStartedAt, granted.at - travelMs);
       if (holder.until >= ttlStartedAt + invoked.ttlMs - toleranceMs) continue;
       report`${granted.at}: ${{ op }} requested a TTL of ${invoked.ttlMs} ms on ${{ name }} and got its lease at ${{ at: granted.at }}, but the server held it only until ${{ at: holder.until }}`;
@@ -35,24 +35,24 @@ export const fullTtlCheck: HistoryCheck = perLock(
 );
 
 /** Checks that no view of a lease reports more weight or a later expiration than the server has at that moment. */
-export const leaseViewsCheck: HistoryCheck = perLock((lock, _, report) => {
+export const reportedLeaseStateCheck: HistoryCheck = checkEachLock((lock, _, report) => {
   const { history, name, states } = lock;
   if (states.length === 0) return;
-  for (const record of lock.granted)
-    for (const { op, at, weight, until } of record.observed) {
-      if (history.faults.exclusion.overlap(record.invoked.at, at)) continue;
-      const holder = holderAt(lock, record, at);
+  for (const opRecord of lock.granted)
+    for (const { op, at, weight, until } of opRecord.observed) {
+      if (history.faults.exclusion.overlap(opRecord.invoked.at, at)) continue;
+      const holder = holderAt(lock, opRecord, at);
       if (holder && clampWeight(holder.weight) >= clampWeight(weight) && holder.until >= until) continue;
-      const heldText = holder
+      const serverHoldText = holder
         ? `a weight of ${holder.weight} for ${Math.round(holder.until - at)} ms`
         : "nothing";
-      report`${at}: a view of the lease held by ${{ op }} showed a weight of ${weight} on ${{ name }} for ${Math.round(until - at)} ms at ${{ at }}, but the server held ${heldText}`;
+      report`${at}: a view of the lease held by ${{ op }} showed a weight of ${weight} on ${{ name }} for ${Math.round(until - at)} ms at ${{ at }}, but the server held ${serverHoldText}`;
       break;
     }
 });
 
 /** After a lease with a lock-delay expires, nobody acquires the lock until the delay passes. */
-export const lockDelayCheck: HistoryCheck = perLock(
+export const lockDelayCheck: HistoryCheck = checkEachLock(
   ({ history, name, granted, serverHolds }, { toleranceMs }, report) => {
     const { faults } = history;
     for (const { op, client, invoked, granted: grantEvent, lost, releasing } of granted) {
@@ -78,9 +78,11 @@ export const lockDelayCheck: HistoryCheck = perLock(
  * Returns the operation's lease on the server at time `at`. Returns `undefined` if there's none, or if the server may
  * have lost data or had a clock jump since the call started.
  */
-function holderAt(lock: LockHistory, { op, invoked }: OperationRecord, at: number) {
-  if (lock.history.faults.exclusion.overlap(invoked.at, at)) return undefined;
-  const ownHolders = lock.stateAt(at)?.holders.filter((holder) => holder.op === op && holder.until > at);
+function holderAt(lock: LockHistory, { op, invoked }: OperationRecord, timestamp: number) {
+  if (lock.history.faults.exclusion.overlap(invoked.at, timestamp)) return undefined;
+  const matchingHolders = lock
+    .stateAt(timestamp)
+    ?.holders.filter((holder) => holder.op === op && holder.until > timestamp);
   // Pick the lease that expires last, because an abandoned attempt's lease may still be stored.
-  return ownHolders?.sort((a, b) => b.until - a.until)[0];
+  return matchingHolders?.sort((a, b) => b.until - a.until)[0];
 }

@@ -1,34 +1,34 @@
-import { type HistoryCheck, perLock, type ReportViolation } from "../check-types-and-reporter.ts";
+import { checkEachLock, type HistoryCheck, type ReportViolation } from "../check-types-and-reporter.ts";
 import type { Operation, ServerState } from "../event-types.ts";
 import { countWhile } from "../fault-intervals.ts";
 import type { LockHistory } from "../history.ts";
-import type { Conversion, OperationRecord } from "../operation-record.ts";
+import type { OperationRecord, WeightChange } from "../operation-record.ts";
 
 /**
  * Checks upgrades and downgrades against the server states. A lease changes weight only when its holder requests the
  * change, and at most once per request. The server rejects a conversion only if the lock has, or may have, other
  * holders.
  */
-export const conversionsCheck: HistoryCheck = perLock((lock, _, report) => {
+export const upgradeDowngradeCheck: HistoryCheck = checkEachLock((lock, _, report) => {
   if (lock.states.length === 0) return;
-  checkConversionsRequested(lock, report);
+  checkWeightChangesRequested(lock, report);
   checkSoleHolderRejections(lock, report);
 });
 
-function checkConversionsRequested(
+function checkWeightChangesRequested(
   { history, name, serverHolds }: LockHistory,
   report: ReportViolation,
 ): void {
   const nextIndexByOp = new Map<Operation, number>();
   for (const { op, from, weight, previousHold } of serverHolds.all) {
-    const requests = history.operations.get(op)?.conversions ?? [];
+    const requestedWeightChanges = history.operations.get(op)?.conversions ?? [];
     // If the holder requested a conversion, check it even if the weight didn't change. For example, if a downgrade
     // request is lost and the following upgrade arrives, the token changes but the weight doesn't.
-    if (!previousHold || (previousHold.weight === weight && requests.length === 0)) continue;
+    if (!previousHold || (previousHold.weight === weight && requestedWeightChanges.length === 0)) continue;
     if (history.faults.exclusion.overlap(previousHold.from, from)) continue;
     const nextIndex = nextIndexByOp.get(op) ?? 0;
-    const matchIndex = requests.findIndex(
-      (conversion, i) => i >= nextIndex && conversion.weight === weight && conversion.asked.at <= from,
+    const matchIndex = requestedWeightChanges.findIndex(
+      (weightChange, i) => i >= nextIndex && weightChange.weight === weight && weightChange.asked.at <= from,
     );
     if (matchIndex >= 0) nextIndexByOp.set(op, matchIndex + 1);
     else
@@ -41,17 +41,19 @@ function checkSoleHolderRejections(
   report: ReportViolation,
 ): void {
   for (const { op, conversions } of granted)
-    for (const conversion of conversions) {
-      const { asked, refused } = conversion;
+    for (const weightChange of conversions) {
+      const { asked, refused } = weightChange;
       if (!refused || history.faults.exclusion.overlap(asked.at, refused.at)) continue;
-      if (!statesDuring(states, conversion).every((state) => isSoleHolder(state, op, asked.at))) continue;
+      if (!statesDuring(states, weightChange).every((serverState) => isSoleHolder(serverState, op, asked.at)))
+        continue;
       report`${refused.at}: ${{ op }} was not allowed to change its weight on ${{ name }} at ${{ at: refused.at }}, though it was the only holder since ${{ at: asked.at }}`;
     }
 }
 
-function statesDuring(states: readonly ServerState[], { asked, refused }: Conversion): ServerState[] {
-  const firstIndex = countWhile(states.length, (i) => (states[i] as ServerState).at <= asked.at) - 1;
-  return states.slice(Math.max(firstIndex, 0)).filter(({ at }) => at <= (refused?.at ?? 0));
+function statesDuring(serverStates: readonly ServerState[], { asked, refused }: WeightChange): ServerState[] {
+  const firstIndex =
+    countWhile(serverStates.length, (i) => (serverStates[i] as ServerState).at <= asked.at) - 1;
+  return serverStates.slice(Math.max(firstIndex, 0)).filter(({ at }) => at <= (refused?.at ?? 0));
 }
 
 function isSoleHolder(
@@ -82,10 +84,11 @@ export function listWeightPeriods(
   const periods: WeightPeriod[] = [];
   let from = trustedPeriod.from;
   let currentWeight = weight;
-  const changeWeight = (at: number, nextWeight: number) => {
+  const changeWeight = (changedAt: number, nextWeight: number) => {
     if (nextWeight === currentWeight) return;
-    if (Math.min(at, to) > from) periods.push({ from, to: Math.min(at, to), weight: currentWeight });
-    from = Math.max(at, from);
+    if (Math.min(changedAt, to) > from)
+      periods.push({ from, to: Math.min(changedAt, to), weight: currentWeight });
+    from = Math.max(changedAt, from);
     currentWeight = nextWeight;
   };
   for (const { asked, weight: requestedWeight, converted } of conversions) {
@@ -96,7 +99,7 @@ export function listWeightPeriods(
   return periods;
 }
 
-export function weightAt(record: OperationRecord, at: number): number {
-  const periods = listWeightPeriods(record, Number.POSITIVE_INFINITY);
-  return periods.findLast(({ from }) => from <= at)?.weight ?? record.weight;
+export function weightAt(opRecord: OperationRecord, timestamp: number): number {
+  const periods = listWeightPeriods(opRecord, Number.POSITIVE_INFINITY);
+  return periods.findLast(({ from }) => from <= timestamp)?.weight ?? opRecord.weight;
 }

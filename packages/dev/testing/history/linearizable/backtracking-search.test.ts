@@ -1,15 +1,15 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { OperationRecord } from "../operation-record.ts";
-import { search } from "./backtracking-search.ts";
-import type { SearchItem } from "./candidate-state.ts";
+import { searchForLinearization } from "./backtracking-search.ts";
+import type { SearchOperation } from "./candidate-state.ts";
 import { StepBudget } from "./step-budget.ts";
 
 const record = { op: "?" } as OperationRecord;
 const NEVER = Number.POSITIVE_INFINITY;
 
 /** Generates items with distinct positions, like real events. */
-function items(most: number, weights: number): fc.Arbitrary<SearchItem[]> {
+function items(most: number, weights: number): fc.Arbitrary<SearchOperation[]> {
   const shape = fc.record({
     kind: fc.constantFrom("lease", "lease", "lease", "ghost", "refusal", "refusal"),
     weight: fc.integer({ min: 1, max: weights }),
@@ -27,8 +27,8 @@ function items(most: number, weights: number): fc.Arbitrary<SearchItem[]> {
   );
 }
 
-const verdictOf = (some: readonly SearchItem[], capacity: number) => {
-  const found = search(some, { capacity, budget: new StepBudget(1_000_000) });
+const verdictOf = (some: readonly SearchOperation[], capacity: number) => {
+  const found = searchForLinearization(some, { capacity, budget: new StepBudget(1_000_000) });
   return typeof found === "string" ? found : "not linearizable";
 };
 
@@ -57,7 +57,7 @@ describe("a failed linearizability search", () => {
   it("points to the end of the shortest history prefix that isn't linearizable", () => {
     fc.assert(
       fc.property(items(6, 2), (some) => {
-        const found = search(some, { capacity: 2, budget: new StepBudget(1_000_000) });
+        const found = searchForLinearization(some, { capacity: 2, budget: new StepBudget(1_000_000) });
         fc.pre(typeof found !== "string");
         if (typeof found === "string") return;
         const upTo = (place: number) =>
@@ -87,12 +87,12 @@ interface Point {
 }
 
 /** Whether any ordering of the effects explains the items. Uses brute force, so keep the input small. */
-function explainable(items: readonly SearchItem[], capacity: number): boolean {
+function explainable(items: readonly SearchOperation[], capacity: number): boolean {
   const points = items.flatMap((item) => pointsOf(item, capacity));
   return tryAll(points, new Set(), Number.NEGATIVE_INFINITY, 0);
 }
 
-function pointsOf({ kind, weight, call, due, free, gone }: SearchItem, capacity: number): Point[] {
+function pointsOf({ kind, weight, call, due, free, gone }: SearchOperation, capacity: number): Point[] {
   const fits = (used: number) => used + weight <= capacity;
   if (kind === "refusal")
     return [{ from: call, to: due, optional: false, fits: (used) => !fits(used), change: 0 }];

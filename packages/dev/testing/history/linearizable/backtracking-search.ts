@@ -1,12 +1,12 @@
 import {
-  afterAcquiring,
-  afterCall,
-  afterRelease,
   type CandidateState,
   encodeStateKey,
   INITIAL_STATE,
-  type SearchItem,
   type SearchLimits,
+  type SearchOperation,
+  stateAfterInvocation,
+  stateAfterRelease,
+  statesAfterAcquire,
 } from "./candidate-state.ts";
 
 /**
@@ -16,16 +16,16 @@ import {
 interface SearchStep {
   readonly place: number;
   readonly what: "call" | "due" | "gone";
-  readonly item: SearchItem;
+  readonly item: SearchOperation;
 }
 
 export type SearchResult = "linearizable" | "undecided" | SearchFailure;
 
 export interface SearchFailure {
   /** The item that cannot take effect. */
-  readonly item: SearchItem;
+  readonly item: SearchOperation;
   /** The holders at that time that cannot have released yet. */
-  readonly blockers: readonly SearchItem[];
+  readonly blockers: readonly SearchOperation[];
 }
 
 /**
@@ -37,28 +37,31 @@ export interface SearchFailure {
  * Steps follow history order. If no configuration survives a step, that step is the first one that makes the history
  * non-linearizable.
  */
-export function search(items: readonly SearchItem[], limits: SearchLimits): SearchResult {
+export function searchForLinearization(
+  items: readonly SearchOperation[],
+  limits: SearchLimits,
+): SearchResult {
   const steps = listSteps(items);
   const visitedKeys = new Set<string>();
   const stack = [{ next: 0, candidateState: INITIAL_STATE }];
   let furthestFrame = { next: -1, candidateState: INITIAL_STATE };
   let hasBranched = false;
 
-  for (let frame = stack.pop(); frame; frame = stack.pop()) {
-    const { next, candidateState } = frame;
-    const step = steps[next];
-    if (!step) return "linearizable";
+  for (let searchFrame = stack.pop(); searchFrame; searchFrame = stack.pop()) {
+    const { next, candidateState } = searchFrame;
+    const searchStep = steps[next];
+    if (!searchStep) return "linearizable";
     if (!limits.budget.spend()) return "undecided";
-    if (next > furthestFrame.next) furthestFrame = frame;
-    const successors = applyStep(candidateState, step, limits);
-    hasBranched ||= successors.length > 1;
-    for (const successor of successors.reverse()) {
+    if (next > furthestFrame.next) furthestFrame = searchFrame;
+    const nextStates = applyStep(candidateState, searchStep, limits);
+    hasBranched ||= nextStates.length > 1;
+    for (const nextState of nextStates.reverse()) {
       if (hasBranched) {
-        const key = `${next} ${encodeStateKey(successor)}`;
+        const key = `${next} ${encodeStateKey(nextState)}`;
         if (visitedKeys.has(key)) continue;
         visitedKeys.add(key);
       }
-      stack.push({ next: next + 1, candidateState: successor });
+      stack.push({ next: next + 1, candidateState: nextState });
     }
   }
   if (!limits.budget.spend()) return "undecided";
@@ -66,7 +69,7 @@ export function search(items: readonly SearchItem[], limits: SearchLimits): Sear
   return { item, blockers: furthestFrame.candidateState.held.filter(({ free }) => free > place) };
 }
 
-function listSteps(items: readonly SearchItem[]): SearchStep[] {
+function listSteps(items: readonly SearchOperation[]): SearchStep[] {
   const steps: SearchStep[] = [];
   for (const item of items) {
     steps.push({ place: item.call, what: "call", item });
@@ -77,44 +80,46 @@ function listSteps(items: readonly SearchItem[]): SearchStep[] {
 }
 
 function applyStep(
-  state: CandidateState,
+  candidateState: CandidateState,
   { place, what, item }: SearchStep,
   limits: SearchLimits,
 ): CandidateState[] {
-  if (what === "call") return [afterCall(state, item, limits.capacity)];
-  const candidates =
-    state.unexplainedRejections.length > 0 ? explainRejections(state, limits, place) : [state];
+  if (what === "call") return [stateAfterInvocation(candidateState, item, limits.capacity)];
+  const candidateStates =
+    candidateState.unexplainedRejections.length > 0
+      ? explainRejections(candidateState, limits, place)
+      : [candidateState];
   if (item.kind === "refusal")
-    return candidates.filter(({ unexplainedRejections }) => !unexplainedRejections.includes(item));
-  return candidates.flatMap((candidate) => {
+    return candidateStates.filter(({ unexplainedRejections }) => !unexplainedRejections.includes(item));
+  return candidateStates.flatMap((candidate) => {
     const isHolder = candidate.held.includes(item);
-    if (what === "gone") return isHolder ? [afterRelease(candidate, item)] : [candidate];
-    return isHolder ? [candidate] : afterAcquiring(candidate, item, limits, place);
+    if (what === "gone") return isHolder ? [stateAfterRelease(candidate, item)] : [candidate];
+    return isHolder ? [candidate] : statesAfterAcquire(candidate, item, limits, place);
   });
 }
 
 /**
- * Tries to explain rejections by letting open items acquire the lock early. Returns `startState`, plus each resulting
+ * Tries to explain rejections by letting open items acquire the lock early. Returns `initialState`, plus each resulting
  * configuration that has fewer unexplained rejections. Call this before processing a release or the end of a rejected
  * call.
  */
 function explainRejections(
-  startState: CandidateState,
+  initialState: CandidateState,
   limits: SearchLimits,
-  position: number,
+  historyPosition: number,
 ): CandidateState[] {
-  const resultStates = [startState];
-  const visitedKeys = new Set([encodeStateKey(startState)]);
-  const statesToVisit = [startState];
-  for (let state = statesToVisit.pop(); state; state = statesToVisit.pop()) {
-    if (state.unexplainedRejections.length === 0) continue;
-    for (const item of state.open)
-      for (const nextState of afterAcquiring(state, item, limits, position)) {
+  const resultStates = [initialState];
+  const visitedKeys = new Set([encodeStateKey(initialState)]);
+  const statesToVisit = [initialState];
+  for (let candidateState = statesToVisit.pop(); candidateState; candidateState = statesToVisit.pop()) {
+    if (candidateState.unexplainedRejections.length === 0) continue;
+    for (const item of candidateState.open)
+      for (const nextState of statesAfterAcquire(candidateState, item, limits, historyPosition)) {
         const key = encodeStateKey(nextState);
         if (visitedKeys.has(key) || !limits.budget.spend()) continue;
         visitedKeys.add(key);
         statesToVisit.push(nextState);
-        if (nextState.unexplainedRejections.length < startState.unexplainedRejections.length)
+        if (nextState.unexplainedRejections.length < initialState.unexplainedRejections.length)
           resultStates.push(nextState);
       }
   }

@@ -7,11 +7,11 @@ import type { StepBudget } from "./step-budget.ts";
 /** An immutable candidate state: who holds the lock and what's still undecided. */
 export interface CandidateState {
   readonly used: number;
-  readonly held: readonly SearchItem[];
+  readonly held: readonly SearchOperation[];
   /** Acquire calls that have started but haven't taken effect yet. */
-  readonly open: readonly SearchItem[];
+  readonly open: readonly SearchOperation[];
   /** Rejected calls that have no known cause yet: so far, the lock has always had room for their weight. */
-  readonly unexplainedRejections: readonly SearchItem[];
+  readonly unexplainedRejections: readonly SearchOperation[];
 }
 
 export const INITIAL_STATE: CandidateState = { used: 0, held: [], open: [], unexplainedRejections: [] };
@@ -22,7 +22,7 @@ export interface SearchLimits {
 }
 
 export function encodeStateKey({ held, open, unexplainedRejections }: CandidateState): string {
-  const joinIds = (items: readonly SearchItem[]) =>
+  const joinIds = (items: readonly SearchOperation[]) =>
     items
       .map(({ id }) => id)
       .sort((a, b) => a - b)
@@ -30,14 +30,22 @@ export function encodeStateKey({ held, open, unexplainedRejections }: CandidateS
   return `${joinIds(held)};${joinIds(open)};${joinIds(unexplainedRejections)}`;
 }
 
-export function afterCall(state: CandidateState, item: SearchItem, capacity: number): CandidateState {
-  if (item.kind !== "refusal") return { ...state, open: [...state.open, item] };
-  if (state.used + item.weight > capacity) return state;
-  return { ...state, unexplainedRejections: [...state.unexplainedRejections, item] };
+export function stateAfterInvocation(
+  candidateState: CandidateState,
+  item: SearchOperation,
+  capacity: number,
+): CandidateState {
+  if (item.kind !== "refusal") return { ...candidateState, open: [...candidateState.open, item] };
+  if (candidateState.used + item.weight > capacity) return candidateState;
+  return { ...candidateState, unexplainedRejections: [...candidateState.unexplainedRejections, item] };
 }
 
-export function afterRelease(state: CandidateState, item: SearchItem): CandidateState {
-  return { ...state, used: state.used - item.weight, held: state.held.filter((other) => other !== item) };
+export function stateAfterRelease(candidateState: CandidateState, item: SearchOperation): CandidateState {
+  return {
+    ...candidateState,
+    used: candidateState.used - item.weight,
+    held: candidateState.held.filter((other) => other !== item),
+  };
 }
 
 /**
@@ -45,56 +53,63 @@ export function afterRelease(state: CandidateState, item: SearchItem): Candidate
  * holders release. Holders release only when the item needs the room, because keeping them may explain a later
  * rejection.
  */
-export function afterAcquiring(
-  state: CandidateState,
-  item: SearchItem,
+export function statesAfterAcquire(
+  candidateState: CandidateState,
+  item: SearchOperation,
   { capacity, budget }: SearchLimits,
-  position: number,
+  historyPosition: number,
 ): CandidateState[] {
-  const weightToFree = state.used + item.weight - capacity;
-  const releasableHolders = weightToFree > 0 ? state.held.filter(({ free }) => free <= position) : [];
+  const weightToFree = candidateState.used + item.weight - capacity;
+  const releasableHolders =
+    weightToFree > 0 ? candidateState.held.filter(({ free }) => free <= historyPosition) : [];
   return minimalReleaseSets(releasableHolders, weightToFree, budget).map((releaseSet) => {
-    const used = state.used + item.weight - releaseSet.reduce((sum, { weight }) => sum + weight, 0);
+    const used = candidateState.used + item.weight - releaseSet.reduce((sum, { weight }) => sum + weight, 0);
     return {
       used,
-      held: [...state.held.filter((other) => !releaseSet.includes(other)), item],
-      open: state.open.filter((other) => other !== item),
-      unexplainedRejections: state.unexplainedRejections.filter(({ weight }) => used + weight <= capacity),
+      held: [...candidateState.held.filter((other) => !releaseSet.includes(other)), item],
+      open: candidateState.open.filter((other) => other !== item),
+      unexplainedRejections: candidateState.unexplainedRejections.filter(
+        ({ weight }) => used + weight <= capacity,
+      ),
     };
   });
 }
 
 /** The minimal sets of holders whose release frees enough capacity. */
 function minimalReleaseSets(
-  releasableHolders: readonly SearchItem[],
+  releasableHolders: readonly SearchOperation[],
   weightToFree: number,
   budget: StepBudget,
-): readonly (readonly SearchItem[])[] {
+): readonly (readonly SearchOperation[])[] {
   if (weightToFree <= 0) return [[]];
   if (!budget.spend()) return [];
   const [firstHolder, ...otherHolders] = releasableHolders;
   if (!firstHolder) return [];
   // If all weights are equal, release those that must end first.
   if (otherHolders.every(({ weight }) => weight === firstHolder.weight)) {
-    const count = Math.ceil(weightToFree / firstHolder.weight);
-    return count > releasableHolders.length
+    const releaseCount = Math.ceil(weightToFree / firstHolder.weight);
+    return releaseCount > releasableHolders.length
       ? []
-      : [[...releasableHolders].sort((a, b) => a.gone - b.gone).slice(0, count)];
+      : [[...releasableHolders].sort((a, b) => a.gone - b.gone).slice(0, releaseCount)];
   }
-  const setsWithFirst = minimalReleaseSets(otherHolders, weightToFree - firstHolder.weight, budget).map(
+  const setsWithFirstHolder = minimalReleaseSets(otherHolders, weightToFree - firstHolder.weight, budget).map(
     (rest) => [firstHolder, ...rest],
   );
-  const totalWeight = (set: readonly SearchItem[]) => set.reduce((sum, { weight }) => sum + weight, 0);
-  const isMinimal = (set: readonly SearchItem[]) =>
-    set.every(({ weight }) => totalWeight(set) - weight < weightToFree);
-  return [...minimalReleaseSets(otherHolders, weightToFree, budget), ...setsWithFirst.filter(isMinimal)];
+  const totalWeight = (releaseSet: readonly SearchOperation[]) =>
+    releaseSet.reduce((sum, { weight }) => sum + weight, 0);
+  const isMinimal = (releaseSet: readonly SearchOperation[]) =>
+    releaseSet.every(({ weight }) => totalWeight(releaseSet) - weight < weightToFree);
+  return [
+    ...minimalReleaseSets(otherHolders, weightToFree, budget),
+    ...setsWithFirstHolder.filter(isMinimal),
+  ];
 }
 
 /**
  * An operation's effect on a lock, and when it may happen. Times are positions in the history: an event's position is
  * its index, and positions between events are fractions.
  */
-export interface SearchItem {
+export interface SearchOperation {
   readonly id: number;
   readonly record: OperationRecord;
   /**
@@ -117,22 +132,30 @@ export interface SearchItem {
 const NEVER = Number.POSITIVE_INFINITY;
 
 /** @param lingerMs how long a call may leave data on the server after it ended. */
-export function listSearchItems(lock: LockHistory, model: LockModel, lingerMs: number): SearchItem[] {
+export function listSearchItems(lock: LockHistory, model: LockModel, lingerMs: number): SearchOperation[] {
   const { history } = lock;
   const waitIntervals = findWaitIntervals(lock, lingerMs);
-  const items: SearchItem[] = [];
-  const addItem = (item: Omit<SearchItem, "id">) => items.push({ id: items.length, ...item });
+  const items: SearchOperation[] = [];
+  const addItem = (item: Omit<SearchOperation, "id">) => items.push({ id: items.length, ...item });
 
   for (const record of lock.asked) {
     const { trustedPeriod, granted, conversions, ended, released, waits, invoked } = record;
     const call = invoked.index;
     const weight = findWeight(model, record);
-    const ghostItem = { record, kind: "ghost", weight, call, due: NEVER, free: call, gone: NEVER } as const;
+    const uncertainOperation = {
+      record,
+      kind: "ghost",
+      weight,
+      call,
+      due: NEVER,
+      free: call,
+      gone: NEVER,
+    } as const;
     if (granted && trustedPeriod) {
       // Model each conversion as a ghost, because its client can't tell when the converted lease is released.
-      for (const conversion of conversions) {
-        const { index } = conversion.asked;
-        addItem({ ...ghostItem, weight: findWeight(model, conversion), call: index, free: index });
+      for (const weightChange of conversions) {
+        const { index } = weightChange.asked;
+        addItem({ ...uncertainOperation, weight: findWeight(model, weightChange), call: index, free: index });
       }
       const trustedUntil = Math.min(
         trustedPeriod.to,
@@ -144,10 +167,10 @@ export function listSearchItems(lock: LockHistory, model: LockModel, lingerMs: n
       // If there was never a time when the holder could rely on the lease, we know nothing about the lease.
       addItem(
         trustedUntil <= trustedPeriod.from
-          ? ghostItem
-          : { ...ghostItem, kind: "lease", due: granted.index, free, gone },
+          ? uncertainOperation
+          : { ...uncertainOperation, kind: "lease", due: granted.index, free, gone },
       );
-    } else if (ended?.type !== "failed") addItem(ghostItem);
+    } else if (ended?.type !== "failed") addItem(uncertainOperation);
     // Ignore a rejected call for multiple locks, because we can't tell which lock caused the rejection.
     else if (!waits && record.names.length === 1) {
       // The rejection is already explained if another client may have been waiting, or if the server may have lost
@@ -155,7 +178,8 @@ export function listSearchItems(lock: LockHistory, model: LockModel, lingerMs: n
       const isRejectionExplained =
         waitIntervals.overlap(call, ended.index) ||
         history.faults.exclusion.overlap(invoked.at - lingerMs, ended.at);
-      if (!isRejectionExplained) addItem({ ...ghostItem, kind: "refusal", due: ended.index, free: NEVER });
+      if (!isRejectionExplained)
+        addItem({ ...uncertainOperation, kind: "refusal", due: ended.index, free: NEVER });
     }
   }
   return items;
@@ -192,9 +216,9 @@ export function semaphoreModel(permits: number): LockModel {
   return { capacity: permits };
 }
 
-export function findCapacity(model: LockModel, records: readonly OperationRecord[]): number {
+export function findCapacity(model: LockModel, opRecords: readonly OperationRecord[]): number {
   if (model.capacity !== undefined) return clampWeight(model.capacity);
-  return records.reduce((max, { capacity }) => Math.max(max, capacity), 0);
+  return opRecords.reduce((max, { capacity }) => Math.max(max, capacity), 0);
 }
 
 function findWeight(model: LockModel, { weight }: Pick<OperationRecord, "weight">): number {

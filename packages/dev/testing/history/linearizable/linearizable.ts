@@ -1,7 +1,7 @@
 import { DEFAULT_TOLERANCE_MS, formatName, formatOps, formatTime } from "../check-types-and-reporter.ts";
 import type { HistoryEvent, Operation } from "../event-types.ts";
 import { type History, readHistory } from "../history.ts";
-import { type SearchFailure, search } from "./backtracking-search.ts";
+import { type SearchFailure, searchForLinearization } from "./backtracking-search.ts";
 import { findCapacity, type LockModel, listSearchItems } from "./candidate-state.ts";
 import { StepBudget } from "./step-budget.ts";
 
@@ -52,8 +52,11 @@ export function linearizable(
   let hasUndecidedLock = false;
   let firstFailure: { name: string; stuck: SearchFailure } | undefined;
   for (const lock of history.names.values()) {
-    const items = listSearchItems(lock, model, lingerMs);
-    const result = search(items, { capacity: findCapacity(model, lock.asked), budget });
+    const searchOperations = listSearchItems(lock, model, lingerMs);
+    const result = searchForLinearization(searchOperations, {
+      capacity: findCapacity(model, lock.asked),
+      budget,
+    });
     if (result === "undecided") hasUndecidedLock = true;
     else if (result !== "linearizable" && (!firstFailure || result.item.due < firstFailure.stuck.item.due))
       firstFailure = { name: lock.name, stuck: result };

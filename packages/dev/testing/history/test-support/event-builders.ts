@@ -18,12 +18,12 @@ type EventOfType<Type> = HistoryEvent & { readonly type: Type };
 /** Operation "a1" belongs to client "a". */
 export const eventsFor = (op: Operation) => {
   const eventBuilder =
-    <Type extends HistoryEvent["type"], Values extends readonly unknown[]>(
+    <Type extends HistoryEvent["type"], FieldArgs extends readonly unknown[]>(
       type: Type,
-      buildFields: (...values: Values) => Omit<EventOfType<Type>, "type" | "at" | "op">,
+      buildFields: (...fieldArgs: FieldArgs) => Omit<EventOfType<Type>, "type" | "at" | "op">,
     ) =>
-    (at: number, ...values: Values) =>
-      ({ type, at, op, ...buildFields(...values) }) as EventOfType<Type>;
+    (at: number, ...fieldArgs: FieldArgs) =>
+      ({ type, at, op, ...buildFields(...fieldArgs) }) as EventOfType<Type>;
   return {
     invokes: eventBuilder("invoked", (overrides: Partial<Invoked> = {}) => ({
       client: op.charAt(0),
@@ -88,9 +88,9 @@ export const quietEvent = (at: number): HistoryEvent => ({ type: "quiet", at });
 export const endEvent = (at: number, keys = 0): End => ({ type: "end", at, keys });
 
 export function findViolations(
-  check: string,
+  checkName: string,
   events: readonly HistoryEvent[],
   options: Omit<CheckOptions, "checks"> = {},
 ): string[] {
-  return checkHistory(events, { ...options, checks: [check] }).map(({ text }) => text);
+  return checkHistory(events, { ...options, checks: [checkName] }).map(({ text }) => text);
 }

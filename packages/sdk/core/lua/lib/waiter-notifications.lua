@@ -12,7 +12,7 @@ local Form = require('locks.delimited')
 local Notifications = {}
 
 -- How long a waiter may take to subscribe after joining the queue.
-local STREAM_OPEN_MS = 500
+local STREAM_OPEN_LATENCY_MS = 500
 
 local is_muted = false
 
@@ -52,7 +52,7 @@ end
 function Notifications.expects_subscriber(waiter)
   if not waiter.channel or not waiter.counts_subscribers then return false end
   local waited_ms = Clock.now() - Clock.to_ms(waiter.ticket)
-  return waited_ms >= math.min(STREAM_OPEN_MS, waiter.claim_ms / 2)
+  return waited_ms >= math.min(STREAM_OPEN_LATENCY_MS, waiter.claim_ms / 2)
 end
 
 -- Clients must not learn of unsaved changes, so these messages are deferred to commit.lua.

@@ -10,8 +10,8 @@ local Ttl = require('runs.ttl')
 
 local Start = {}
 
--- How long the client can skip re-adding the job to the job list. Matches RELIST_INTERVAL_MS in job-list.ts.
-local RELIST_INTERVAL_MS = 1800000
+-- How long the client can skip re-adding the job to the job list. Matches JOB_LIST_REFRESH_MS in job-list.ts.
+local JOB_LIST_REFRESH_MS = 1800000
 
 -- 400 days. A scheduled job's record outlives its history so that a run after a long pause can detect missed
 -- runs.
@@ -124,7 +124,7 @@ local function update_job(args, job, attempt, must_be_listed)
   -- A new schedule takes effect now, or at this run's scheduled time if the run started early.
   if has_new_schedule(args, job) then changes.scheduled_since = math.max(now, time or 0) end
   if args.lock == 'job' then Job.add_start(job, changes, attempt) end
-  if must_be_listed then changes.listed_until = now + RELIST_INTERVAL_MS end
+  if must_be_listed then changes.listed_until = now + JOB_LIST_REFRESH_MS end
   if time and time > (job.latest_time or 0) then changes.latest_time = time end
   Job.write(job, changes, ttl_ms)
 end

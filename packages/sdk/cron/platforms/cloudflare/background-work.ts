@@ -16,12 +16,13 @@ export async function runAndAwaitBackgroundWork<Context extends CloudflareContex
   const pendingPromises: Promise<unknown>[] = [];
   const errors: unknown[] = [];
   let hasRunEnded = false;
-  const captureError = (work: unknown) => Promise.resolve(work).catch((error) => void errors.push(error));
-  const trackedCtx = replaceWaitUntil(ctx, (work) => {
-    if (hasRunEnded) return ctx.waitUntil(work);
+  const captureError = (backgroundPromise: unknown) =>
+    Promise.resolve(backgroundPromise).catch((error) => void errors.push(error));
+  const trackedCtx = replaceWaitUntil(ctx, (backgroundPromise) => {
+    if (hasRunEnded) return ctx.waitUntil(backgroundPromise);
     // Give Cloudflare a promise that never rejects. Otherwise, Cloudflare would report the trigger as failed, even
     // though another attempt may succeed.
-    const settledPromise = captureError(work);
+    const settledPromise = captureError(backgroundPromise);
     pendingPromises.push(settledPromise);
     ctx.waitUntil(settledPromise);
   });

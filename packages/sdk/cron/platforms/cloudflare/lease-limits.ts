@@ -6,7 +6,7 @@ import type { CloudflareTrigger } from "./identify-occurrence.ts";
 // free plan's 50 subrequests, so it should be no shorter than the schedule requires.
 
 /** Cloudflare's time limit for a trigger. */
-export const TRIGGER_LIMIT_MS = 15 * MINUTE_MS;
+export const TRIGGER_TIME_LIMIT_MS = 15 * MINUTE_MS;
 /** Maximum subrequests a delivery spends waiting for another run. */
 export const MAX_WAIT_REQUESTS = 9;
 
@@ -17,14 +17,18 @@ const MIN_TTL_MS = 30_000;
  * At this ratio, a crashed run delays the next run or two. An every-minute job gets a 90 s TTL and two renewals per
  * minute.
  */
-const INTERVALS_PER_TTL = 1.5;
+const SCHEDULE_INTERVALS_PER_TTL = 1.5;
 
-export function chooseTtlMs(trigger: CloudflareTrigger, lockAtMostForMs = TRIGGER_LIMIT_MS): number {
-  const targetTtlMs = Math.min(INTERVALS_PER_TTL * nextIntervalMs(trigger), lockAtMostForMs / 3, MAX_TTL_MS);
-  return Math.min(Math.max(Math.ceil(targetTtlMs), MIN_TTL_MS), lockAtMostForMs);
+export function chooseTtlMs(trigger: CloudflareTrigger, lockAtMostForMs = TRIGGER_TIME_LIMIT_MS): number {
+  const preferredTtlMs = Math.min(
+    SCHEDULE_INTERVALS_PER_TTL * nextTriggerIntervalMs(trigger),
+    lockAtMostForMs / 3,
+    MAX_TTL_MS,
+  );
+  return Math.min(Math.max(Math.ceil(preferredTtlMs), MIN_TTL_MS), lockAtMostForMs);
 }
 
-function nextIntervalMs({ cron, scheduledTime }: CloudflareTrigger): number {
+function nextTriggerIntervalMs({ cron, scheduledTime }: CloudflareTrigger): number {
   const nextScheduledAt = cron
     ? parseSchedule(cron, { dialect: "cloudflare" }).after(scheduledTime)
     : undefined;

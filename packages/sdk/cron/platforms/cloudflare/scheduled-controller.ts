@@ -23,7 +23,7 @@ export function checkScheduledArguments(
     );
 }
 
-export function asController(
+export function mergeRunWithController(
   run: ScheduledRun,
   controller: CloudflareTrigger & Partial<Controller>,
 ): ScheduledRun & Controller {

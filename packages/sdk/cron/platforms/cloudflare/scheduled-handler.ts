@@ -10,13 +10,13 @@ import {
 import { requireDone } from "../outcome-responses.ts";
 import { type CloudflareContext, runAndAwaitBackgroundWork } from "./background-work.ts";
 import { type CloudflareTrigger, fromCloudflare } from "./identify-occurrence.ts";
-import { chooseTtlMs, MAX_WAIT_REQUESTS, TRIGGER_LIMIT_MS } from "./lease-limits.ts";
-import { asController, type Controller, checkScheduledArguments } from "./scheduled-controller.ts";
+import { chooseTtlMs, MAX_WAIT_REQUESTS, TRIGGER_TIME_LIMIT_MS } from "./lease-limits.ts";
+import { type Controller, checkScheduledArguments, mergeRunWithController } from "./scheduled-controller.ts";
 
 const CLOUDFLARE_PLATFORM = {
   maker: "cloudflareCron",
-  limitMs: TRIGGER_LIMIT_MS,
-  run: { lockAtMostForMs: TRIGGER_LIMIT_MS, dialect: "cloudflare" },
+  limitMs: TRIGGER_TIME_LIMIT_MS,
+  run: { lockAtMostForMs: TRIGGER_TIME_LIMIT_MS, dialect: "cloudflare" },
 } as const;
 
 /**
@@ -138,10 +138,10 @@ function createJobHandler(job: string, fn: AnyJobFunction, options: AnyOptions =
   warmUpScheduleParser();
   return async function (this: unknown, trigger, env, ctx) {
     checkScheduledArguments(trigger, ctx);
-    const waitUntil = (work: Promise<unknown>) => ctx.waitUntil(work);
+    const waitUntil = (backgroundPromise: Promise<unknown>) => ctx.waitUntil(backgroundPromise);
     const run = {
       ...fromCloudflare(trigger),
-      lockAtMostForMs: TRIGGER_LIMIT_MS,
+      lockAtMostForMs: TRIGGER_TIME_LIMIT_MS,
       // With `maxRequests`, leave `ttlMs` unset so that the default TTL can grow until its renewals fit that limit.
       ...(options.maxRequests === undefined && { ttlMs: chooseTtlMs(trigger, options.lockAtMostForMs) }),
     };
@@ -149,9 +149,9 @@ function createJobHandler(job: string, fn: AnyJobFunction, options: AnyOptions =
     const client = { ...storeOptions, host: "cloudflare", waitUntil };
     const outcome = await handleInvocation(
       { client, run, origin: { maxWaitRequests: MAX_WAIT_REQUESTS } },
-      (attempt) =>
+      (scheduledRun) =>
         runAndAwaitBackgroundWork(ctx, (trackedCtx) =>
-          fn.call(this, asController(attempt, trigger), env, trackedCtx),
+          fn.call(this, mergeRunWithController(scheduledRun, trigger), env, trackedCtx),
         ),
     );
     requireDone(outcome);
@@ -159,19 +159,19 @@ function createJobHandler(job: string, fn: AnyJobFunction, options: AnyOptions =
 }
 
 function createMultiJobHandler(jobs: JobsByName, sharedOptions: AnyOptions = {}): AnyScheduledHandler {
-  const entries = Array.isArray(jobs) ? [] : Object.entries(jobs);
+  const jobEntries = Array.isArray(jobs) ? [] : Object.entries(jobs);
   const hasScheduleAndRun = (job: CloudflareJob) =>
     typeof job?.schedule === "string" && typeof job.run === "function";
   if (
-    entries.length === 0 ||
-    !entries.every(([, job]) => hasScheduleAndRun(job)) ||
+    jobEntries.length === 0 ||
+    !jobEntries.every(([, job]) => hasScheduleAndRun(job)) ||
     typeof sharedOptions !== "object"
   )
     throw invalid(
       "cloudflareCron needs either (name, fn) or an object with each job's schedule and run function: " +
         'cloudflareCron({ report: { schedule: "0 3 * * *", run: fn } }).',
     );
-  const handlers = entries.map(([name, { run, ...jobOptions }]) => ({
+  const handlers = jobEntries.map(([name, { run, ...jobOptions }]) => ({
     schedule: normalizeSchedule(jobOptions.schedule),
     scheduled: createJobHandler(name, run, { ...sharedOptions, ...jobOptions }),
   }));
@@ -196,8 +196,8 @@ function normalizeSchedule(expression: string): string {
 
 function noMatchingJobError({ cron }: CloudflareTrigger, jobs: JobsByName): Error {
   const jobDescriptions = Object.entries(jobs).map(([name, { schedule }]) => `${name} uses "${schedule}"`);
-  const cause = cron
+  const problemMessage = cron
     ? `no cloudflareCron job matches the trigger "${cron}". Add a job, or remove the trigger from the Worker's config. Jobs`
     : "cloudflareCron can't choose a job without a cron expression. With wrangler dev, add ?cron=… to the URL. Jobs";
-  return invalid(`${cause}: ${jobDescriptions.join(", ")}.`);
+  return invalid(`${problemMessage}: ${jobDescriptions.join(", ")}.`);
 }

@@ -23,7 +23,9 @@ export async function callHandler<Event, Context, Result>(
   context: WithRun<Context>,
 ): Promise<Result | undefined> {
   const result = await new Promise<Result | undefined>((resolve, reject) => {
-    const returnValue = handler(event, context, (error, value) => (error ? reject(error) : resolve(value)));
+    const returnValue = handler(event, context, (error, callbackResult) =>
+      error ? reject(error) : resolve(callbackResult),
+    );
     if (typeof returnValue?.then === "function") returnValue.then(resolve, reject);
     else onAbort(context.run.signal, () => reject(handlerUnfinishedError()));
   });

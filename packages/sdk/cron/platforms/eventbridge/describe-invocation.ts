@@ -1,7 +1,12 @@
 import type { DeliveryOrigin } from "../../job/delivery-origin.ts";
 import { parseTime } from "../../schedule/iso-time.ts";
 import { shortenTriggerName } from "../trigger-name.ts";
-import { describeInvalidTime, NO_TIME_PROBLEM, readEvent, SET_INPUT_ADVICE } from "./identify-occurrence.ts";
+import {
+  describeInvalidTime,
+  EVENT_INPUT_ADVICE,
+  NO_TIME_PROBLEM,
+  readEvent,
+} from "./identify-occurrence.ts";
 
 interface Invocation {
   readonly occurrence: string;
@@ -38,7 +43,7 @@ export async function describeInvocation(
   if (scheduledAt === undefined)
     console.warn(
       `holdfast: identifying this invocation of ${job} by an ID, because ${describeInvalidTime(occurrence)}. ` +
-        `Later events with the same value are skipped as duplicates. ${SET_INPUT_ADVICE}`,
+        `Later events with the same value are skipped as duplicates. ${EVENT_INPUT_ADVICE}`,
     );
   return { occurrence, scheduledAt, origin: { trigger: await shortenTriggerName(identityOrProblem.job) } };
 }

@@ -40,13 +40,13 @@ const RUN_ID_PATTERNS = [
   /(?=[a-z\d]{16})[a-z]*\d+[a-z]/i,
 ];
 
-export const SET_INPUT_ADVICE =
+export const EVENT_INPUT_ADVICE =
   "In a rule, pass the event unchanged. In Scheduler, set the input to " +
   '{"time": "<aws.scheduler.scheduled-time>", "resources": ["<aws.scheduler.schedule-arn>"]}.';
 
 export const NO_TIME_PROBLEM: EventProblem = {
   cause: "its event has no scheduled time or ARN",
-  fix: SET_INPUT_ADVICE,
+  fix: EVENT_INPUT_ADVICE,
 };
 
 const PLACEHOLDER_PROBLEM: EventProblem = {
@@ -87,7 +87,7 @@ export function readEvent(event: unknown): RunIdentity | EventProblem {
   if (job !== undefined && identifiesRun) return { job, occurrence: timeText };
   if (`${timeText} ${job ?? arn}`.includes("aws.scheduler.")) return PLACEHOLDER_PROBLEM;
   return timeText && !identifiesRun
-    ? { cause: describeInvalidTime(timeText), fix: SET_INPUT_ADVICE }
+    ? { cause: describeInvalidTime(timeText), fix: EVENT_INPUT_ADVICE }
     : NO_TIME_PROBLEM;
 }
 

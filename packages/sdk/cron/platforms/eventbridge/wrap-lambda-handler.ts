@@ -3,7 +3,7 @@ import { HoldfastError, invalid } from "../../../core/errors.ts";
 import { checkObject } from "../../../core/validate-arguments.ts";
 import { isUnsuccessfulResponse } from "../../../runs/results/classify-response.ts";
 import type { Outcome } from "../../job/delivery-outcome.ts";
-import { withRun } from "../attach-run-property.ts";
+import { attachRunProperty } from "../attach-run-property.ts";
 import { type CronHandlerOptions, createInvocationHandler } from "../create-invocation-handler.ts";
 import { findJobName, type JobName } from "../job-name.ts";
 import { requireDone } from "../outcome-responses.ts";
@@ -63,14 +63,14 @@ export function withEventBridge<
   handler: LambdaHandler<Event, Context, Result>,
   options: CronHandlerOptions = {},
 ): (event: Event, context: Context) => Promise<Result> {
-  const platform = {
+  const platformSettings = {
     maker: "withEventBridge",
     limitMs: DEFAULT_TIME_LIMIT_MS,
     enforcesTimeLimit: true,
     run: { lockAtMostForMs: DEFAULT_TIME_LIMIT_MS },
   };
   const handleInvocation = createInvocationHandler(
-    platform,
+    platformSettings,
     typeof job === "function" ? "any" : job,
     handler,
     checkOptions(options),
@@ -104,15 +104,18 @@ export function withEventBridge<
     );
     const backgroundWork: Promise<unknown>[] = [];
     const invocation = {
-      client: { host: "lambda", waitUntil: (work: Promise<unknown>) => void backgroundWork.push(work) },
-      run: { ...platform.run, job: jobName, occurrence, waitMs },
+      client: {
+        host: "lambda",
+        waitUntil: (backgroundPromise: Promise<unknown>) => void backgroundWork.push(backgroundPromise),
+      },
+      run: { ...platformSettings.run, job: jobName, occurrence, waitMs },
       origin,
       reportedTimeLimit,
     };
     try {
       return (await new Promise<unknown>((resolve, reject) => {
         const outcomePromise = handleInvocation(invocation, async (run) => {
-          const result = await callHandler(handler, event, withRun(context, run));
+          const result = await callHandler(handler, event, attachRunProperty(context, run));
           // Resolve before the success is recorded, because recording may take longer than Lambda has left. The
           // `finally` block waits for it while there's time.
           if (!isUnsuccessfulResponse(result)) resolve(result);

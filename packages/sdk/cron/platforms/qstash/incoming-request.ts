@@ -21,10 +21,14 @@ export interface IncomingRequest {
 }
 
 /** @throws HoldfastError `invalid-argument` unless the first argument is a `Request` or Hono's context. */
-export function readIncomingRequest([input, env, ctx]: readonly unknown[]): IncomingRequest {
-  if (isRequest(input))
-    return { request: input, worker: findWorkerContext(env, ctx), readBody: () => copyBody(input) };
-  const { req } = Object(input) as Partial<HonoContext>;
+export function readIncomingRequest([requestOrContext, env, ctx]: readonly unknown[]): IncomingRequest {
+  if (isRequest(requestOrContext))
+    return {
+      request: requestOrContext,
+      worker: findWorkerContext(env, ctx),
+      readBody: () => copyBody(requestOrContext),
+    };
+  const { req } = Object(requestOrContext) as Partial<HonoContext>;
   if (!isRequest(req?.raw))
     throw invalid(
       "withQStash needs a Request or Hono's context, because QStash signs the raw body. In another framework, call " +
@@ -32,9 +36,14 @@ export function readIncomingRequest([input, env, ctx]: readonly unknown[]): Inco
     );
   // Hono caches a body that a middleware has already read.
   const readBody = () => (req.raw.bodyUsed ? req.arrayBuffer() : copyBody(req.raw));
-  const c = input as { readonly finalized?: boolean; readonly res?: unknown };
+  const c = requestOrContext as { readonly finalized?: boolean; readonly res?: unknown };
   const readResponse = () => (c.finalized ? c.res : undefined);
-  return { request: req.raw, worker: findHonoWorkerContext(input as object), readBody, readResponse };
+  return {
+    request: req.raw,
+    worker: findHonoWorkerContext(requestOrContext as object),
+    readBody,
+    readResponse,
+  };
 }
 
 function isRequest(value: unknown): value is Request {

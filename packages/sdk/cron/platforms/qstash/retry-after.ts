@@ -18,12 +18,12 @@ export function withRetryDelay(
   // The delay for `too-soon` is a known time, so an earlier retry would be wasted.
   if (outcome.outcome !== "skipped" || (outcome.why !== "running" && outcome.why !== "overlap"))
     return outcome;
-  const { retryAfterMs: worstCaseMs = lockAtMostForMs } = outcome;
+  const { retryAfterMs: worstCaseDelayMs = lockAtMostForMs } = outcome;
   const retryCount = Math.max(Number(headers.get("upstash-retried")) || 0, 0);
   // Scale the delay by the number of runs ahead of this message, so that messages rejected together don't all retry
   // together.
-  const runsAhead = Math.max(Math.round(worstCaseMs / lockAtMostForMs), 1);
+  const runsAhead = Math.max(Math.round(worstCaseDelayMs / lockAtMostForMs), 1);
   const delayMs = runsAhead * MINUTE_MS * BACKOFF_FACTOR ** retryCount;
   // QStash delays a retry by a day at most.
-  return { ...outcome, retryAfterMs: Math.min(delayMs, worstCaseMs, DAY_MS - MINUTE_MS) };
+  return { ...outcome, retryAfterMs: Math.min(delayMs, worstCaseDelayMs, DAY_MS - MINUTE_MS) };
 }

@@ -5,8 +5,8 @@ import { checkObject } from "../../../core/validate-arguments.ts";
 import { MINUTE_MS } from "../../../runs/limits-and-validation.ts";
 import type { NotInferred } from "../../../runs/no-infer.ts";
 import { FailedResponse, isResponse } from "../../../runs/results/classify-response.ts";
-import { asThrownSuccess } from "../../../runs/results/thrown-redirect-or-404.ts";
-import { type WithRun, withRun } from "../attach-run-property.ts";
+import { asRedirectOr404 } from "../../../runs/results/thrown-redirect-or-404.ts";
+import { attachRunProperty, type WithRun } from "../attach-run-property.ts";
 import { type CronHandlerOptions, createInvocationHandler } from "../create-invocation-handler.ts";
 import { findJobName, type JobName, missingNameResponse } from "../job-name.ts";
 import { answerFor, holdfastErrorResponse } from "../outcome-responses.ts";
@@ -46,7 +46,7 @@ export interface QStashOptions extends Omit<CronHandlerOptions, "backoff"> {
   readonly attempts?: number;
 }
 
-interface Options<Args extends unknown[]> extends Omit<QStashOptions, "store"> {
+interface QStashRouteOptions<Args extends unknown[]> extends Omit<QStashOptions, "store"> {
   /**
    * The store, or a function that takes a verified request's arguments and returns one. Default: `restStore()`, which
    * reads the standard environment variables.
@@ -86,39 +86,39 @@ interface Options<Args extends unknown[]> extends Omit<QStashOptions, "store"> {
 export function withQStash<Input extends Request | HonoContext = Request, Rest extends unknown[] = []>(
   job: JobName<[request: Input, ...rest: NotInferred<Rest>]>,
   handler: (request: WithRun<Input>, ...rest: Rest) => unknown,
-  options: Options<[request: NotInferred<Input>, ...rest: NotInferred<Rest>]> = {},
+  options: QStashRouteOptions<[request: NotInferred<Input>, ...rest: NotInferred<Rest>]> = {},
 ): (request: Input, ...rest: Rest) => Promise<Response> {
-  const platform = {
+  const platformSettings = {
     maker: "withQStash",
     limitMs: DEFAULT_TIME_LIMIT_MS,
     enforcesTimeLimit: true,
     run: { lockAtMostForMs: DEFAULT_TIME_LIMIT_MS },
   };
   const handleInvocation = createInvocationHandler(
-    platform,
+    platformSettings,
     typeof job === "function" ? "any" : job,
     handler,
-    checkOptions(options as Options<never>),
+    checkOptions(options as QStashRouteOptions<never>),
   );
 
-  return async (input, ...rest) => {
-    const incomingRequest = readIncomingRequest([input, ...rest]);
+  return async (requestOrContext, ...rest) => {
+    const incomingRequest = readIncomingRequest([requestOrContext, ...rest]);
     const rejection = await authorize(incomingRequest, options);
     if (rejection) return rejection;
-    const jobName = await findJobName(job as JobName<[Input, ...Rest]>, [input, ...rest]);
-    if (jobName === undefined) return missingNameResponse(platform.maker);
+    const jobName = await findJobName(job as JobName<[Input, ...Rest]>, [requestOrContext, ...rest]);
+    if (jobName === undefined) return missingNameResponse(platformSettings.maker);
 
     const { request, worker } = incomingRequest;
-    const { store } = options as Options<[Input, ...Rest]>;
+    const { store } = options as QStashRouteOptions<[Input, ...Rest]>;
     // The Worker's `env` configures the default store, so it can't be passed along with another one.
     const storeOptions = isStoreFunction(store)
-      ? { store: store(input, ...rest) }
+      ? { store: store(requestOrContext, ...rest) }
       : worker && { env: worker.env };
     const reportedTimeLimit = findVercelTimeLimit();
     const invocation = {
       client: { host: "qstash", ...storeOptions, ...(worker && { waitUntil: worker.waitUntil }) },
       run: {
-        ...platform.run,
+        ...platformSettings.run,
         job: jobName,
         // Manual runs may have different bodies, so each one is its own occurrence.
         occurrence: request.headers.get("upstash-message-id") || `by hand ${crypto.randomUUID()}`,
@@ -130,18 +130,21 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
       origin: worker ? { maxWaitRequests: MAX_WORKER_WAIT_REQUESTS } : {},
       reportedTimeLimit,
     };
-    let handlerCall: Promise<unknown> | undefined;
+    let handlerPromise: Promise<unknown> | undefined;
     const pendingOutcome = handleInvocation(invocation, (run) => {
-      handlerCall = (async () =>
-        pickHandlerResult(await handler(withRun(input, run), ...rest), incomingRequest))();
-      return requireSuccess(handlerCall);
+      handlerPromise = (async () =>
+        pickHandlerResult(
+          await handler(attachRunProperty(requestOrContext, run), ...rest),
+          incomingRequest,
+        ))();
+      return requireSuccess(handlerPromise);
     });
     const response = await pendingOutcome.then(
       (outcome) =>
         answerFor(withRetryDelay(outcome, request.headers, options.lockAtMostForMs ?? DEFAULT_TIME_LIMIT_MS)),
       (error) => holdfastErrorResponse(jobName, error),
     );
-    const result = await handlerCall;
+    const result = await handlerPromise;
     return isResponse(result) ? result : response;
   };
 }
@@ -150,7 +153,7 @@ function isStoreFunction(store: unknown): store is (...args: never) => Store {
   return typeof store === "function" && !("run" in store);
 }
 
-function checkOptions(options: Options<never>): CronHandlerOptions {
+function checkOptions(options: QStashRouteOptions<never>): CronHandlerOptions {
   checkObject(options, "withQStash option");
   const { url, ...commonOptions } = options as QStashOptions & CronHandlerOptions;
   if (url !== undefined && (typeof url !== "string" || url === ""))
@@ -172,7 +175,7 @@ async function authorize(
   const envSources = [env ?? {}, incomingRequest.worker?.env ?? {}, processEnv()];
   if (await hasValidSecret(incomingRequest.request.headers, readSecrets(envSources))) return undefined;
   const readEnv = (name: string) =>
-    envSources.map((source) => readVariable(source, name)).find(Boolean) ?? "";
+    envSources.map((envSource) => readVariable(envSource, name)).find(Boolean) ?? "";
   const signatureProblem = await findSignatureProblem(incomingRequest, readEnv, url);
   if (signatureProblem === undefined) return undefined;
   console.warn(`holdfast: withQStash rejected a request: ${signatureProblem}.`);
@@ -190,9 +193,9 @@ function pickHandlerResult(returnValue: unknown, incomingRequest: IncomingReques
  * whether returned or thrown, even though those count as finished work outside `withQStash`. If one were recorded as a
  * success, QStash's retry would get a 200 and the message would never reach the dead-letter queue.
  */
-async function requireSuccess(handlerCall: Promise<unknown>): Promise<unknown> {
-  const result = await handlerCall.catch((error: unknown) => {
-    const status = asThrownSuccess(error)?.stored.status;
+async function requireSuccess(handlerPromise: Promise<unknown>): Promise<unknown> {
+  const result = await handlerPromise.catch((error: unknown) => {
+    const status = asRedirectOr404(error)?.stored.status;
     throw status ? new Error(`the handler threw a response with status ${status}.`) : error;
   });
   if (isResponse(result) && !result.ok) throw new FailedResponse(result);

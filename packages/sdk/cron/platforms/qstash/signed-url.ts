@@ -5,11 +5,11 @@
  */
 export function matchesSignedUrl(signedUrl: string, receivedUrl: string): boolean {
   try {
-    const [parsedSigned, parsedReceived] = [new URL(signedUrl), new URL(receivedUrl)];
-    const path = trimPath(parsedReceived);
+    const [parsedSignedUrl, parsedReceivedUrl] = [new URL(signedUrl), new URL(receivedUrl)];
+    const path = trimPath(parsedReceivedUrl);
     return (
-      matchesPath(trimPath(parsedSigned), path) &&
-      matchesQuery(parsedSigned.searchParams, parsedReceived.searchParams, path)
+      matchesPath(trimPath(parsedSignedUrl), path) &&
+      matchesQuery(parsedSignedUrl.searchParams, parsedReceivedUrl.searchParams, path)
     );
   } catch {
     // A URL can't be parsed, or a path segment can't be decoded.
@@ -46,16 +46,17 @@ function matchesQuery(signedQuery: URLSearchParams, receivedQuery: URLSearchPara
 }
 
 /** The route's pattern is unknown, so a parameter can be any segment, or the rest of the path for a catch-all. */
-function arePathParameters(values: readonly string[], path: string): boolean {
+function arePathParameters(paramValues: readonly string[], path: string): boolean {
   // Vercel's functions are in the `api` folder, so it's never a parameter.
   const segments = path
     .replace(/^\/api(?=\/|$)/, "")
     .split("/")
     .map(decodeURIComponent);
   const unusedIndexes = new Set(segments.keys());
-  return values.every((value) => {
+  return paramValues.every((paramValue) => {
     const segmentIndex = [...unusedIndexes].find(
-      (index) => segments[index] && (value === segments[index] || value === segments.slice(index).join("/")),
+      (index) =>
+        segments[index] && (paramValue === segments[index] || paramValue === segments.slice(index).join("/")),
     );
     return segmentIndex !== undefined && unusedIndexes.delete(segmentIndex);
   });

@@ -30,17 +30,17 @@ export async function findSignatureProblem(
   const signingKeys = readSigningKeys(request.headers, readEnv);
   if (signingKeys.length === 0)
     return (
-      `QSTASH_CURRENT_SIGNING_KEY and QSTASH_NEXT_SIGNING_KEY aren't set. Copy them from ${describeKeySource(readEnv)}. ` +
+      `QSTASH_CURRENT_SIGNING_KEY and QSTASH_NEXT_SIGNING_KEY aren't set. Copy them from ${describeKeyLocation(readEnv)}. ` +
       "In a Worker, call the route with (request, env, ctx)"
     );
-  const claims = await verifyToken(token, signingKeys, describeKeySource(readEnv));
-  if (typeof claims === "string") return claims;
-  if (url !== undefined && claims.sub !== url)
+  const jwtClaims = await verifyToken(token, signingKeys, describeKeyLocation(readEnv));
+  if (typeof jwtClaims === "string") return jwtClaims;
+  if (url !== undefined && jwtClaims.sub !== url)
     return "it was signed for another URL. Set the url option to the exact URL that QStash calls";
-  if (url === undefined && !matchesSignedUrl(claims.sub ?? "", request.url))
+  if (url === undefined && !matchesSignedUrl(jwtClaims.sub ?? "", request.url))
     return "it was signed for another path or query. If a proxy or a rewrite changes them, set the url option to the public URL";
   const bodyDigest = base64url.encode(await hash("SHA-256", new Uint8Array(await readBody())));
-  if (bodyDigest === String(claims.body).replace(/=+$/, "")) return undefined;
+  if (bodyDigest === String(jwtClaims.body).replace(/=+$/, "")) return undefined;
   return "its body doesn't match the signature. Check that no proxy or middleware changes the body";
 }
 
@@ -60,7 +60,7 @@ function readSigningKeys(headers: Headers, readEnv: ReadVariable): string[] {
  * With `QSTASH_DEV`, Upstash's SDK accepts its development server's keys automatically. Holdfast doesn't, because those
  * keys are public, so anyone could run the job if the variable reached production.
  */
-function describeKeySource(readEnv: ReadVariable): string {
+function describeKeyLocation(readEnv: ReadVariable): string {
   return ["true", "1"].includes(readEnv("QSTASH_DEV"))
     ? "the output of the development server (npx @upstash/qstash-cli dev), because Holdfast doesn't load keys for QSTASH_DEV"
     : "the Upstash console";
@@ -69,7 +69,7 @@ function describeKeySource(readEnv: ReadVariable): string {
 async function verifyToken(
   token: string,
   signingKeys: readonly string[],
-  keySource: string,
+  keyLocationHint: string,
 ): Promise<JWTPayload | string> {
   for (const key of signingKeys) {
     try {
@@ -88,5 +88,5 @@ async function verifyToken(
       if (claim) return `its signature has an invalid ${claim} claim`;
     }
   }
-  return `its signature doesn't match any signing key. Compare your keys with the ones in ${keySource}`;
+  return `its signature doesn't match any signing key. Compare your keys with the ones in ${keyLocationHint}`;
 }

@@ -46,11 +46,15 @@ export function createDeliveryHandler<Args extends unknown[]>(
   fn: unknown,
   options: CronHandlerOptions,
 ): DeliveryHandler<Args> {
-  const platform = { maker, limitMs: DEFAULT_TIME_LIMIT_MS, run: { lockAtMostForMs: LOCK_AT_MOST_FOR_MS } };
+  const platformSettings = {
+    maker,
+    limitMs: DEFAULT_TIME_LIMIT_MS,
+    run: { lockAtMostForMs: LOCK_AT_MOST_FOR_MS },
+  };
   // If `name` is a function, the job name isn't known until a request arrives, so validate the options with a
   // placeholder name.
   const handleInvocation = createInvocationHandler(
-    platform,
+    platformSettings,
     typeof name === "function" ? "any" : name,
     fn,
     options,
@@ -85,13 +89,13 @@ export function createDeliveryHandler<Args extends unknown[]>(
     const retryController = new AbortController();
     const invocation = {
       client: { host: "vercel" },
-      run: { ...platform.run, ...run },
+      run: { ...platformSettings.run, ...run },
       origin,
       stopRetryingSignal: retryController.signal,
       reportedTimeLimit: findVercelTimeLimit(),
     };
-    const outcome = await handleInvocation(invocation, (attempt) =>
-      runAttempt(adapter, () => callback(attempt), retryController),
+    const outcome = await handleInvocation(invocation, (scheduledRun) =>
+      runAttempt(adapter, () => callback(scheduledRun), retryController),
     );
     // Log the error, because the response doesn't include it.
     if ("error" in outcome && !(outcome.error instanceof FailedResponse))
@@ -121,11 +125,11 @@ async function runAttempt(
   callback: () => unknown,
   retryController: AbortController,
 ): Promise<unknown> {
-  const responseHead = () => ({ status: adapter.status() ?? 200 });
-  const hasFailed = () => classifyResponse(responseHead()) !== "done";
+  const getResponseHead = () => ({ status: adapter.status() ?? 200 });
+  const hasFailed = () => classifyResponse(getResponseHead()) !== "done";
   try {
     const result = await callback();
-    if (hasFailed()) throw errorForStatus(responseHead());
+    if (hasFailed()) throw errorForStatus(getResponseHead());
     if (isResponse(result) && AUTH_FAILURE_STATUSES.includes(result.status)) throw new FailedResponse(result);
     return result;
   } catch (error) {

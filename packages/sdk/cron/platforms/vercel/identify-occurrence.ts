@@ -112,6 +112,6 @@ function hasAdjacentMinutes(expression: string): boolean {
   const hourlySchedule = parseStoredSchedule({ schedule: `${minuteField} * * * *`, timeZone: null });
   // `cron.run` rejects invalid expressions.
   if (!hourlySchedule) return false;
-  const times = timesBetween(hourlySchedule, 0, HOUR_MS + MINUTE_MS, Number.POSITIVE_INFINITY);
-  return times.some((time) => times.includes(time + MINUTE_MS));
+  const scheduledTimes = timesBetween(hourlySchedule, 0, HOUR_MS + MINUTE_MS, Number.POSITIVE_INFINITY);
+  return scheduledTimes.some((time) => scheduledTimes.includes(time + MINUTE_MS));
 }

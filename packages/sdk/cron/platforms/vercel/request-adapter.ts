@@ -62,16 +62,17 @@ export function createRequestAdapter(
   apiName: string,
   [firstArg, secondArg]: readonly unknown[],
 ): RequestAdapter {
-  const input = (firstArg ?? {}) as RouteArgumentFields;
-  if (isWebRequest(input)) return createFetchAdapter(input);
-  if (isWebRequest(input.request)) return createFetchAdapter(input.request);
-  if (isWebRequest(input.req)) return { ...createFetchAdapter(input.req), status: () => input.res?.status };
-  if (isWebRequest(input.req?.raw)) return createFetchAdapter(input.req.raw);
-  const { req, res } = input.node ?? {};
+  const routeArgument = (firstArg ?? {}) as RouteArgumentFields;
+  if (isWebRequest(routeArgument)) return createFetchAdapter(routeArgument);
+  if (isWebRequest(routeArgument.request)) return createFetchAdapter(routeArgument.request);
+  if (isWebRequest(routeArgument.req))
+    return { ...createFetchAdapter(routeArgument.req), status: () => routeArgument.res?.status };
+  if (isWebRequest(routeArgument.req?.raw)) return createFetchAdapter(routeArgument.req.raw);
+  const { req, res } = routeArgument.node ?? {};
   if (req && isNodeResponse(res)) return createNodeAdapter(req, res);
-  if (input.headers && isNodeResponse(secondArg))
+  if (routeArgument.headers && isNodeResponse(secondArg))
     return {
-      ...createNodeAdapter(input as NodeRequest, secondArg),
+      ...createNodeAdapter(routeArgument as NodeRequest, secondArg),
       ended: () => waitForNodeEnd(secondArg),
       closed: () => waitForNodeClose(secondArg),
       answer: (response) => writeResponse(response, secondArg),

@@ -89,17 +89,17 @@ export function withVercelCron<
       routeArgs,
       createRequestAdapter("withVercelCron", routeArgs),
     );
-    let latestHandlerCall: Promise<Result> | undefined;
+    let latestHandlerPromise: Promise<Result> | undefined;
     const response = await handleDelivery(exchange, args, async (run) => {
       const responseEnded = exchange.ended();
       // If the handler throws, `ended` is never awaited, so prevent an unhandled rejection.
       responseEnded.catch(() => {});
-      latestHandlerCall = (async () => handler(...args))();
-      const result = await latestHandlerCall;
+      latestHandlerPromise = (async () => handler(...args))();
+      const result = await latestHandlerPromise;
       await awaitResponseEnd(Promise.race([responseEnded, errorForwarded]), exchange, run);
       return checkResult(result);
     });
-    if (latestHandlerCall) return await latestHandlerCall;
+    if (latestHandlerPromise) return await latestHandlerPromise;
     return (await exchange.answer(response)) as RouteResponse<Input>;
   };
 }

@@ -35,22 +35,22 @@ export async function runWithIsolatedHeaders(
   runStep: (next: Next) => unknown,
   next: Next,
 ): Promise<unknown> {
-  const state = isolateHeaders(c);
+  const headerState = isolateHeaders(c);
   let hasCalledNext = false;
-  if (!c.finalized) state.earlyHeaders = readHeaders(c);
-  state.isStepRunning = true;
+  if (!c.finalized) headerState.earlyHeaders = readHeaders(c);
+  headerState.isStepRunning = true;
   try {
     const result = await runStep(() => {
       hasCalledNext = true;
-      state.isStepRunning = false;
+      headerState.isStepRunning = false;
       return next();
     });
-    if (!hasCalledNext) state.isStepRunning = false;
+    if (!hasCalledNext) headerState.isStepRunning = false;
     return result;
   } catch (error) {
     if (hasCalledNext) throw error;
     const unsubscribe = onResponse(c, () => {
-      state.isStepRunning = false;
+      headerState.isStepRunning = false;
       unsubscribe();
     });
     throw error;
@@ -59,22 +59,26 @@ export async function runWithIsolatedHeaders(
 
 /** Call before any steps run. */
 export function isolateHeaders(c: Context): HeaderState {
-  const existingState = headerStates.get(c);
-  if (existingState) return existingState;
-  const state: HeaderState = { isStepRunning: false, earlyHeaders: readHeaders(c), lateHeaderCalls: [] };
-  headerStates.set(c, state);
-  trackHeaderCalls(c, state);
+  const existingHeaderState = headerStates.get(c);
+  if (existingHeaderState) return existingHeaderState;
+  const headerState: HeaderState = {
+    isStepRunning: false,
+    earlyHeaders: readHeaders(c),
+    lateHeaderCalls: [],
+  };
+  headerStates.set(c, headerState);
+  trackHeaderCalls(c, headerState);
   trackStatusCalls(c);
-  replaceBuilders(c, state);
-  return state;
+  replaceBuilders(c, headerState);
+  return headerState;
 }
 
-function trackHeaderCalls(c: Context, state: HeaderState): void {
+function trackHeaderCalls(c: Context, headerState: HeaderState): void {
   const { header, error: initialError } = c;
   replaceMethod(c, "header", (...args: HeaderArgs) => {
     const isAfterResponse = c.finalized || c.error !== initialError;
-    if (isAfterResponse) state.lateHeaderCalls.push(args);
-    else setHeader(state.earlyHeaders, ...args);
+    if (isAfterResponse) headerState.lateHeaderCalls.push(args);
+    else setHeader(headerState.earlyHeaders, ...args);
     // `c.header()` would copy the response, and copying throws while the response is being sent. In Hono 4.13.0 and
     // earlier, it also throws afterward.
     if (c.finalized && isBodyInUse(c.res)) setHeader(c.res.headers, ...args);
@@ -82,17 +86,17 @@ function trackHeaderCalls(c: Context, state: HeaderState): void {
   });
   // Forget the calls that belong to this response. Wait a microtask first, because middleware that replaces the
   // response, such as compression, may set its headers immediately afterward.
-  onResponse(c, () => queueMicrotask(() => state.lateHeaderCalls.splice(0)));
+  onResponse(c, () => queueMicrotask(() => headerState.lateHeaderCalls.splice(0)));
 }
 
-function replaceBuilders(c: Context, state: HeaderState): void {
+function replaceBuilders(c: Context, headerState: HeaderState): void {
   const newResponse = c.newResponse as (body: null) => Response;
   /** Maps each separately built response to the status it would have on the shared context. */
   const sharedContextStatuses = new WeakMap<Response, number>();
   for (const name of RESPONSE_BUILDERS) {
     const originalBuilder = c[name] as ResponseBuilder;
     replaceMethod(c, name, (...args: unknown[]) => {
-      if (!(c.finalized && state.isStepRunning)) return originalBuilder(...args);
+      if (!(c.finalized && headerState.isStepRunning)) return originalBuilder(...args);
       const sharedResponse = newResponse(null);
       function recordBuiltResponse(response: Response): Response {
         sharedContextStatuses.set(response, statusFromInit(args[1]) ?? sharedResponse.status);
@@ -100,7 +104,7 @@ function replaceBuilders(c: Context, state: HeaderState): void {
         consumeStatusCalls(c, response);
         return response;
       }
-      const builtResponse = (createIsolatedContext(c, sharedResponse, state)[name] as ResponseBuilder)(
+      const builtResponse = (createIsolatedContext(c, sharedResponse, headerState)[name] as ResponseBuilder)(
         ...args,
       );
       return builtResponse instanceof Promise
@@ -140,10 +144,10 @@ function createIsolatedContext(
     ...[...stepHeaders].filter(([name]) => PER_RESPONSE_HEADERS.test(name)),
   ];
   // The app may use a different copy of Hono.
-  const context = new (c.constructor as new (request: Request) => Context)(c.req.raw);
-  context.status(readStepStatus(c) as 200);
-  context.res = new Response(null, { headers });
-  return context;
+  const isolatedContext = new (c.constructor as new (request: Request) => Context)(c.req.raw);
+  isolatedContext.status(readStepStatus(c) as 200);
+  isolatedContext.res = new Response(null, { headers });
+  return isolatedContext;
 }
 
 function setHeader(headers: Headers, ...[name, value, options]: HeaderArgs): void {

@@ -7,58 +7,59 @@ import { recordMountedResponse, type StepRun } from "./record-middleware-result.
 // response. To capture it, this module passes the wrapper a view of the context. The view appears to have no response
 // until the step sets one or calls `next`.
 
-const contextsByView = new WeakMap<object, Context>();
+const contextsByProxy = new WeakMap<object, Context>();
 
 export function unwrapContext<C extends object>(c: C): C {
-  return (contextsByView.get(c) as C | undefined) ?? c;
+  return (contextsByProxy.get(c) as C | undefined) ?? c;
 }
 
 export async function runMountedStep(
   c: Context,
   wrappedStep: (c: Context, next: Next) => unknown,
   next: Next,
-  run: StepRun,
+  middlewareCall: StepRun,
 ): Promise<unknown> {
   let hasCalledNext = false;
-  let isResponseFromStep = false;
-  const hasOtherStepResponded = () => c.finalized && !isResponseFromStep && !hasCalledNext;
-  const lateResponse = () => (run.isLateResponse && hasOtherStepResponded() ? run.response : undefined);
+  let isOwnResponse = false;
+  const hasOtherStepResponded = () => c.finalized && !isOwnResponse && !hasCalledNext;
+  const getPreemptedResponse = () =>
+    middlewareCall.isLateResponse && hasOtherStepResponded() ? middlewareCall.response : undefined;
 
   function respond(response: Response): void {
-    run.isLateResponse = hasOtherStepResponded();
-    recordMountedResponse(c, run, response);
-    if (!run.isLateResponse) {
+    middlewareCall.isLateResponse = hasOtherStepResponded();
+    recordMountedResponse(c, middlewareCall, response);
+    if (!middlewareCall.isLateResponse) {
       c.res = response;
-      isResponseFromStep = true;
-    } else if (run.thrown) {
+      isOwnResponse = true;
+    } else if (middlewareCall.thrown) {
       // Another step has already responded, but set `c.res` anyway, because Hono lets an error response replace an
       // existing response.
-      run.response = copyErrorResponse(response);
+      middlewareCall.response = copyErrorResponse(response);
       c.res = response;
     }
   }
 
-  const contextView = new Proxy(c, {
+  const contextProxy = new Proxy(c, {
     get(_, key) {
-      if (key === "finalized" && hasOtherStepResponded()) return lateResponse() !== undefined;
-      return (key === "res" && lateResponse()) || Reflect.get(c, key);
+      if (key === "finalized" && hasOtherStepResponded()) return getPreemptedResponse() !== undefined;
+      return (key === "res" && getPreemptedResponse()) || Reflect.get(c, key);
     },
     set(_, key, value) {
-      if (key === "error") run.thrown = { error: value };
+      if (key === "error") middlewareCall.thrown = { error: value };
       // `c.res = undefined` sets `c.finalized`. Record that this step did it, or it would look like another step
       // responded.
-      if (key === "res" && !value && !hasOtherStepResponded()) isResponseFromStep = true;
+      if (key === "res" && !value && !hasOtherStepResponded()) isOwnResponse = true;
       if (key !== "res" || !value) return Reflect.set(c, key, value);
       respond(value);
       return true;
     },
   });
-  contextsByView.set(contextView, c);
+  contextsByProxy.set(contextProxy, c);
   const unsubscribe = onResponse(c, () => {
-    isResponseFromStep = false;
+    isOwnResponse = false;
   });
   try {
-    return await wrappedStep(contextView, () => {
+    return await wrappedStep(contextProxy, () => {
       hasCalledNext = true;
       return next();
     });

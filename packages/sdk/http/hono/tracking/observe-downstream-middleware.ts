@@ -2,7 +2,7 @@ import type { Context, Next } from "hono";
 import type { RouterRoute } from "hono/types";
 import { invalid } from "../../../core/errors.ts";
 import { isolateHeaders, runWithIsolatedHeaders } from "./headers-after-timeout.ts";
-import { matchedEntries, type RouterEntry } from "./matched-route-entries.ts";
+import { getMatchedRouterEntries, type RouterEntry } from "./matched-route-entries.ts";
 import { runMountedStep } from "./mounted-app-responses.ts";
 import {
   beginStepRun,
@@ -20,7 +20,7 @@ import {
 
 export interface StepObserver {
   /** Called when a step or its `next` call starts. Returns a function to call when it ends. */
-  open(run?: StepRun): () => void;
+  open(middlewareCall?: StepRun): () => void;
   /** Whether an intermediate middleware responded while the handler was still running. */
   hasRespondedEarly(): boolean;
 }
@@ -33,33 +33,33 @@ const observersByContext = new WeakMap<Context, readonly StepObserver[]>();
  * @throws HoldfastError `invalid-argument` if this Hono version stores its steps differently.
  */
 export function observeDownstreamSteps(c: Context, observer: StepObserver): StepRun {
-  const entries = matchedEntries(c);
-  if (entries.length === 0)
+  const routerEntries = getMatchedRouterEntries(c);
+  if (routerEntries.length === 0)
     throw invalid("the middleware cannot track handlers in this version of Hono. Use Hono 4.10 to 5.");
   isolateHeaders(c);
-  for (const entry of entries.slice(c.req.routeIndex + 1))
-    if (!wrappedEntries.has(entry)) wrapRouterEntry(entry);
+  for (const routerEntry of routerEntries.slice(c.req.routeIndex + 1))
+    if (!wrappedEntries.has(routerEntry)) wrapRouterEntry(routerEntry);
   observersByContext.set(c, [...(observersByContext.get(c) ?? []), observer]);
   return beginStepRun(c, describeStep(c));
 }
 
-function wrapRouterEntry(entry: RouterEntry): void {
-  const originalEntry: RouterEntry = [...entry];
-  entry[0] = (c, next) =>
+function wrapRouterEntry(routerEntry: RouterEntry): void {
+  const originalEntry: RouterEntry = [...routerEntry];
+  routerEntry[0] = (c, next) =>
     observersByContext.has(c) ? runStep(c, originalEntry, next) : originalEntry[0](c, next);
-  wrappedEntries.add(entry);
+  wrappedEntries.add(routerEntry);
 }
 
 async function runStep(c: Context, [stepHandler, { handler }]: RouterEntry, next: Next): Promise<unknown> {
   const activeObservers = observersByContext.get(c) ?? [];
-  const run = beginStepRun(c, describeStep(c));
+  const middlewareCall = beginStepRun(c, describeStep(c));
   const errorBeforeStep = c.error;
   const isInMountedApp = "__COMPOSED_HANDLER" in handler;
   const callStep = (stepNext: Next) =>
-    isInMountedApp ? runMountedStep(c, stepHandler, stepNext, run) : stepHandler(c, stepNext);
+    isInMountedApp ? runMountedStep(c, stepHandler, stepNext, middlewareCall) : stepHandler(c, stepNext);
 
-  async function withObservers<T>(fn: () => Promise<T>, startedRun?: StepRun): Promise<T> {
-    const closeCallbacks = activeObservers.map((observer) => observer.open(startedRun));
+  async function withObservers<T>(fn: () => Promise<T>, startedMiddlewareCall?: StepRun): Promise<T> {
+    const closeCallbacks = activeObservers.map((observer) => observer.open(startedMiddlewareCall));
     try {
       return await fn();
     } finally {
@@ -71,23 +71,28 @@ async function runStep(c: Context, [stepHandler, { handler }]: RouterEntry, next
     // If the next step throws, the `next` call stays pending until `onError` has handled the error.
     const result = await runWithIsolatedHeaders(c, callStep, () => withObservers(next)).catch(
       (error: unknown) => {
-        recordStepError(c, run, error);
+        recordStepError(c, middlewareCall, error);
         throw error;
       },
     );
     // Ignore a mounted step's result. It's always `c.res`, which may be another step's response if that step responded
     // early.
     const stepResult = isInMountedApp ? undefined : result;
-    if (!run.response && (stepResult || !activeObservers.some((observer) => observer.hasRespondedEarly())))
-      recordStepEnd(c, run, stepResult, errorBeforeStep);
+    if (
+      !middlewareCall.response &&
+      (stepResult || !activeObservers.some((observer) => observer.hasRespondedEarly()))
+    )
+      recordStepEnd(c, middlewareCall, stepResult, errorBeforeStep);
     return result;
-  }, run);
+  }, middlewareCall);
 }
 
 function describeStep(c: Context): Step {
-  const [currentEntry, ...laterEntries] = matchedEntries(c).slice(c.req.routeIndex);
+  const [currentRouterEntry, ...laterRouterEntries] = getMatchedRouterEntries(c).slice(c.req.routeIndex);
   return {
-    isLastInRoute: !currentEntry || !laterEntries.some(([, route]) => coversRoute(currentEntry[1], route)),
+    isLastInRoute:
+      !currentRouterEntry ||
+      !laterRouterEntries.some(([, route]) => coversRoute(currentRouterEntry[1], route)),
   };
 }
 

@@ -26,69 +26,80 @@ export interface StepRun extends Step {
 export type ResponseHead = Pick<Response, "status" | "headers">;
 
 export function beginStepRun(c: Context, step: Step): StepRun {
-  const run = { ...step, isCombinedStep: false, inheritsRetryAfter: hasRetryAfter(c), isLateResponse: false };
+  const middlewareCall = {
+    ...step,
+    isCombinedStep: false,
+    inheritsRetryAfter: hasRetryAfter(c),
+    isLateResponse: false,
+  };
   onSubstepStart(c, () => {
-    run.isCombinedStep = step.isLastInRoute;
+    middlewareCall.isCombinedStep = step.isLastInRoute;
   });
-  return run;
+  return middlewareCall;
 }
 
-export function recordStepEnd(c: Context, run: StepRun, result: unknown, errorBeforeStep: unknown): void {
+export function recordStepEnd(
+  c: Context,
+  middlewareCall: StepRun,
+  result: unknown,
+  errorBeforeStep: unknown,
+): void {
   if (result) {
     const response = result as Response;
-    run.isLateResponse = c.finalized && !isSameResponse(response, c.res);
-    recordStepResponse(c, run, response, hasErrorWithoutResponse(c));
+    middlewareCall.isLateResponse = c.finalized && !isSameResponse(response, c.res);
+    recordStepResponse(c, middlewareCall, response, hasErrorWithoutResponse(c));
   } else if (c.finalized && c.error === errorBeforeStep) {
     // A combined step returns nothing, so `c.res` may come from a timeout inside it. Don't record that as the step's
     // own failure, which could release the key.
-    if (run.isCombinedStep) run.response = c.res;
-    else recordStepResponse(c, run, c.res);
+    if (middlewareCall.isCombinedStep) middlewareCall.response = c.res;
+    else recordStepResponse(c, middlewareCall, c.res);
   }
 }
 
 /** A step in a mounted app handles its own errors, so the response may be an error response. */
-export function recordMountedResponse(c: Context, run: StepRun, response: Response): void {
-  recordStepResponse(c, run, response, !run.thrown && hasErrorWithoutResponse(c));
-  if (run.thrown) recordStepFailure(c, run, responseHeadForError(run.thrown.error));
+export function recordMountedResponse(c: Context, middlewareCall: StepRun, response: Response): void {
+  recordStepResponse(c, middlewareCall, response, !middlewareCall.thrown && hasErrorWithoutResponse(c));
+  if (middlewareCall.thrown)
+    recordStepFailure(c, middlewareCall, responseHeadForError(middlewareCall.thrown.error));
 }
 
 /**
  * The failure status comes from the error itself. `onError` doesn't know what the handler did, so the status it chooses
  * must never release the key.
  */
-export function recordStepError(c: Context, run: StepRun, error: unknown): void {
-  run.thrown = { error };
-  run.isLateResponse = c.finalized;
-  recordStepFailure(c, run, responseHeadForError(error, readHeaders(c)));
+export function recordStepError(c: Context, middlewareCall: StepRun, error: unknown): void {
+  middlewareCall.thrown = { error };
+  middlewareCall.isLateResponse = c.finalized;
+  recordStepFailure(c, middlewareCall, responseHeadForError(error, readHeaders(c)));
   const unsubscribe = onResponse(c, (response) => {
     unsubscribe();
     // Hono 5 wraps thrown values that aren't Errors.
     if (c.error !== error && c.error?.cause !== error) return;
-    run.response = run.isLateResponse ? copyErrorResponse(response) : response;
+    middlewareCall.response = middlewareCall.isLateResponse ? copyErrorResponse(response) : response;
   });
 }
 
 /** @param isDuringOtherError - If true, `onError` may have set the status and headers for another step's error. */
 export function recordStepResponse(
   c: Context,
-  run: StepRun,
+  middlewareCall: StepRun,
   response: Response,
   isDuringOtherError = false,
 ): void {
-  run.response = response;
+  middlewareCall.response = response;
   recordStepFailure(
     c,
-    run,
+    middlewareCall,
     isDuringOtherError && response.status >= 400 ? responseHeadForError(undefined) : response,
   );
 }
 
-function recordStepFailure(c: Context, run: StepRun, { status, headers }: ResponseHead): void {
-  run.failure = status >= 400 ? { status, headers: new Headers(headers) } : undefined;
+function recordStepFailure(c: Context, middlewareCall: StepRun, { status, headers }: ResponseHead): void {
+  middlewareCall.failure = status >= 400 ? { status, headers: new Headers(headers) } : undefined;
   // Drop Retry-After if it may have been inherited, either from before this step or from a response produced while it
   // ran.
-  if (run.inheritsRetryAfter || (run.isLateResponse && hasRetryAfter(c)))
-    run.failure?.headers.delete("retry-after");
+  if (middlewareCall.inheritsRetryAfter || (middlewareCall.isLateResponse && hasRetryAfter(c)))
+    middlewareCall.failure?.headers.delete("retry-after");
 }
 
 /**

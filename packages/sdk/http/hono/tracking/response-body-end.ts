@@ -7,37 +7,37 @@ import { type Bytes, drainBody } from "../../body-streams.ts";
 type Body = ReadableStream<Bytes>;
 
 /** `cancelled`: the work may still be running. `unknown`: other code took the body. */
-export type BodyEnd = "ended" | "cancelled" | "unknown";
+export type BodyEndReason = "ended" | "cancelled" | "unknown";
 
 /** A body has one reader, but both middlewares may wait for its end. */
-const bodyEnds = new WeakMap<Body, Promise<BodyEnd>>();
+const bodyEndPromises = new WeakMap<Body, Promise<BodyEndReason>>();
 
 /** Call this before reading a body. The returned function reports the body's end to `discardBody`. */
-export function trackBodyEnd(body: Body): (end: BodyEnd) => void {
-  const bodyEndResolvers = withResolvers<BodyEnd>();
-  bodyEnds.set(body, bodyEndResolvers.promise);
+export function trackBodyEnd(body: Body): (endReason: BodyEndReason) => void {
+  const bodyEndResolvers = withResolvers<BodyEndReason>();
+  bodyEndPromises.set(body, bodyEndResolvers.promise);
   return bodyEndResolvers.resolve;
 }
 
 /** Returns a pass-through stream to read instead, so `discardBody` can tell when the body ends. */
 export function withEndTracking(body: Body): Body {
   const reader = body.getReader();
-  const reportEnd = trackBodyEnd(body);
+  const reportBodyEnd = trackBodyEnd(body);
   let isCancelled = false;
   return new ReadableStream({
     async pull(controller) {
       const { done, value } = await reader.read().catch((error: unknown) => {
-        reportEnd("ended");
+        reportBodyEnd("ended");
         throw error;
       });
       if (isCancelled) return;
       if (!done) return controller.enqueue(value);
-      reportEnd("ended");
+      reportBodyEnd("ended");
       controller.close();
     },
     cancel(reason) {
       isCancelled = true;
-      reportEnd("cancelled");
+      reportBodyEnd("cancelled");
       return reader.cancel(reason);
     },
   });
@@ -48,11 +48,14 @@ export function isBodyInUse({ body, bodyUsed }: Response): boolean {
 }
 
 /** Waits for a body to end, draining it unless it's taken. Cancels it when `lostSignal` aborts. Never rejects. */
-export async function discardBody(response: Response | undefined, lostSignal: AbortSignal): Promise<BodyEnd> {
+export async function discardBody(
+  response: Response | undefined,
+  lostSignal: AbortSignal,
+): Promise<BodyEndReason> {
   const body = response && findBody(response);
   if (!response || !body) return "ended";
   if (!isBodyInUse(response)) await drainBody(withEndTracking(body).getReader(), lostSignal);
-  return bodyEnds.get(body) ?? "unknown";
+  return bodyEndPromises.get(body) ?? "unknown";
 }
 
 /** @hono/node-server throws for an invalid response, such as a 204 with a body, only when the body is accessed. */

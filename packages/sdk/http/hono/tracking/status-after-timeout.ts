@@ -32,9 +32,12 @@ export function trackStatusCalls(c: Context): void {
 
 /** Prevents a failure status from leaking into a later response. */
 export function consumeStatusCalls(c: Context, { status }: Response): void {
-  const belongsToResponse = (call: StatusCall) =>
-    call.isFromErrorHandler || (status >= 400 && call.status === status);
-  pendingStatusCalls.set(c, pendingStatusCalls.get(c)?.filter((call) => !belongsToResponse(call)) ?? []);
+  const belongsToResponse = (statusCall: StatusCall) =>
+    statusCall.isFromErrorHandler || (status >= 400 && statusCall.status === status);
+  pendingStatusCalls.set(
+    c,
+    pendingStatusCalls.get(c)?.filter((statusCall) => !belongsToResponse(statusCall)) ?? [],
+  );
 }
 
 /** The default status a step would get if there had been no other response. */

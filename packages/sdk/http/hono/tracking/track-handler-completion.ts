@@ -56,7 +56,7 @@ export function trackHandler(c: Context, next: Next): HandlerTracker {
    */
   const downstreamErrors = new Set<unknown>([undefined, c.error]);
   /** Counts running steps and pending `next` calls. */
-  let openCallCount = 0;
+  let pendingCallCount = 0;
   let hasRespondedEarly = false;
   let hasRejected = false;
 
@@ -65,14 +65,14 @@ export function trackHandler(c: Context, next: Next): HandlerTracker {
   let innermostStep = observeDownstreamSteps(c, { open, hasRespondedEarly: () => hasRespondedEarly });
   const firstStep = innermostStep;
 
-  function open(run?: StepRun): () => void {
-    innermostStep = run ?? innermostStep;
-    openCallCount++;
+  function open(middlewareCall?: StepRun): () => void {
+    innermostStep = middlewareCall ?? innermostStep;
+    pendingCallCount++;
     return () => {
-      if (run?.thrown) downstreamErrors.add(run.thrown.error);
+      if (middlewareCall?.thrown) downstreamErrors.add(middlewareCall.thrown.error);
       // The request has no response yet, so an error in `c.error` can't be one that replaced a response.
-      else if (run && !c.finalized) downstreamErrors.add(c.error);
-      closeCall();
+      else if (middlewareCall && !c.finalized) downstreamErrors.add(c.error);
+      finishPendingCall();
     };
   }
 
@@ -85,9 +85,9 @@ export function trackHandler(c: Context, next: Next): HandlerTracker {
     return c.finalized && !(response && isSameResponse(response, c.res));
   }
 
-  function closeCall(): void {
-    openCallCount--;
-    if (openCallCount > 0) return;
+  function finishPendingCall(): void {
+    pendingCallCount--;
+    if (pendingCallCount > 0) return;
     const { response, failure, isLastInRoute, isLateResponse, isCombinedStep, thrown } = innermostStep;
     handlerEnded.resolve({
       handlerResponse: response,
@@ -101,7 +101,7 @@ export function trackHandler(c: Context, next: Next): HandlerTracker {
   }
 
   async function callNext(): Promise<void> {
-    openCallCount++;
+    pendingCallCount++;
     try {
       await next();
       // If no later step ran, treat `c.res` as this step's response, unless this is the route's last step. In that
@@ -113,9 +113,9 @@ export function trackHandler(c: Context, next: Next): HandlerTracker {
       if (innermostStep === firstStep) recordStepError(c, firstStep, error);
       throw error;
     } finally {
-      hasRespondedEarly = openCallCount > 1;
+      hasRespondedEarly = pendingCallCount > 1;
       if (hasRespondedEarly) respondedEarly.resolve();
-      closeCall();
+      finishPendingCall();
     }
   }
 

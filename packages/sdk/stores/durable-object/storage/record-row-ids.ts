@@ -14,10 +14,10 @@ import { sha1Hex } from "../sha1-hex.ts";
 /** Maximum rows per record, starting at its address. */
 export const MAX_ROWS_PER_RECORD = 1000;
 const HASH_RANGE = 1e12;
-const SECTION_SIZE = 1e15;
+const ADDRESSES_PER_SECTION = 1e15;
 
 /** Each list operation reads only one section. */
-const SECTION_BY_TABLE: Readonly<Record<TableName, number>> = {
+const ADDRESS_SECTION_BY_TABLE: Readonly<Record<TableName, number>> = {
   names: 1,
   tasks: 1,
   jobs: 2,
@@ -38,6 +38,6 @@ export function recordAddressOf(table: TableName, key: string): number {
 
 /** `end` is exclusive. */
 export function addressRangeOf(table: TableName): { readonly start: number; readonly end: number } {
-  const start = SECTION_BY_TABLE[table] * SECTION_SIZE;
-  return { start, end: start + SECTION_SIZE };
+  const start = ADDRESS_SECTION_BY_TABLE[table] * ADDRESSES_PER_SECTION;
+  return { start, end: start + ADDRESSES_PER_SECTION };
 }

@@ -11,7 +11,7 @@ import { addressRangeOf, MAX_ROWS_PER_RECORD } from "./record-row-ids.ts";
 export const FORMAT_VERSION = 1;
 
 /** A row holds 2 MB, and a UTF-16 unit takes up to 3 bytes. */
-const MAX_PART_LENGTH = 600_000;
+const MAX_ROW_TEXT_LENGTH = 600_000;
 
 export interface StoredRecord {
   readonly version: number;
@@ -20,7 +20,7 @@ export interface StoredRecord {
   readonly parts: number;
 }
 
-const CREATE_TABLE =
+const CREATE_TABLE_SQL =
   "CREATE TABLE holdfast (id INTEGER PRIMARY KEY, version INTEGER NOT NULL, kept_until INTEGER, text TEXT NOT NULL)";
 
 /**
@@ -32,7 +32,7 @@ function runQuery<Row>({ sql }: Storage, statement: string, ...values: (string |
     return sql.exec<Row>(statement, ...values).toArray();
   } catch (error) {
     if (!String(error).includes("no such table")) throw error;
-    sql.exec(CREATE_TABLE);
+    sql.exec(CREATE_TABLE_SQL);
     return sql.exec<Row>(statement, ...values).toArray();
   }
 }
@@ -55,11 +55,11 @@ export function writeRecord(
   address: number,
   text: string,
   keptUntil: number,
-  oldPartCount: number,
+  oldRowCount: number,
 ): void {
-  const textParts = splitIntoParts(text);
+  const rowTexts = splitIntoRowTexts(text);
   const expiresAt = Number.isFinite(keptUntil) ? keptUntil : null;
-  for (const [index, part] of textParts.entries())
+  for (const [index, part] of rowTexts.entries())
     runQuery(
       storage,
       "REPLACE INTO holdfast VALUES (?, ?, ?, ?)",
@@ -68,7 +68,7 @@ export function writeRecord(
       expiresAt,
       part,
     );
-  if (oldPartCount > textParts.length) deleteRecord(storage, address, textParts.length);
+  if (oldRowCount > rowTexts.length) deleteRecord(storage, address, rowTexts.length);
 }
 
 /**
@@ -86,7 +86,7 @@ export function writeRecord(
  */
 function finishedTaskCondition(): string {
   const { start, end } = addressRangeOf("tasks");
-  return `id >= ${start} AND id < ${end} AND octet_length(text) < ${MAX_PART_LENGTH - 1} AND text GLOB '*tasks","key":*'
+  return `id >= ${start} AND id < ${end} AND octet_length(text) < ${MAX_ROW_TEXT_LENGTH - 1} AND text GLOB '*tasks","key":*'
     AND text NOT GLOB '*holders":[[]{*' AND text NOT GLOB '*waiters":[[]{*'`;
 }
 
@@ -106,10 +106,10 @@ export function listAddresses(
   const addresses: number[] = [];
   let next = startAddress;
   for (let rowsRead = 0; addresses.length < pageSize && rowsRead < MAX_PAGE_ROWS; rowsRead += pageSize) {
-    const idSummary = summarizeRowIds(storage, next, endAddress, pageSize);
-    addresses.push(...(JSON.parse(idSummary.listed) as number[]));
-    if (idSummary.count < pageSize) return { addresses, next: undefined };
-    next = idSummary.last - (idSummary.last % MAX_ROWS_PER_RECORD) + MAX_ROWS_PER_RECORD;
+    const rowIdSummary = summarizeRowIds(storage, next, endAddress, pageSize);
+    addresses.push(...(JSON.parse(rowIdSummary.listed) as number[]));
+    if (rowIdSummary.count < pageSize) return { addresses, next: undefined };
+    next = rowIdSummary.last - (rowIdSummary.last % MAX_ROWS_PER_RECORD) + MAX_ROWS_PER_RECORD;
   }
   return { addresses, next };
 }
@@ -118,7 +118,7 @@ export function listAddresses(
  * Summarizes the first `count` rows in a single result row, because passing a row to JavaScript is slower than reading
  * it in SQLite.
  */
-function summarizeRowIds(storage: Storage, startAddress: number, endAddress: number, count: number) {
+function summarizeRowIds(storage: Storage, startAddress: number, endAddress: number, maxRows: number) {
   type RowIdSummary = { count: number; last: number; listed: string };
   const [summary] = runQuery<RowIdSummary>(
     storage,
@@ -127,39 +127,39 @@ function summarizeRowIds(storage: Storage, startAddress: number, endAddress: num
       FROM holdfast WHERE id >= ? AND id < ? ORDER BY id LIMIT ?)`,
     startAddress,
     endAddress,
-    count,
+    maxRows,
   );
   return summary as RowIdSummary;
 }
 
 /** `keptUntil` is `null` for records that never expire. */
-export function listExpiries(storage: Storage, startAddress: number, count: number) {
+export function listExpiries(storage: Storage, startAddress: number, maxRecords: number) {
   return runQuery<{ address: number; keptUntil: number | null }>(
     storage,
     "SELECT id AS address, kept_until AS keptUntil FROM holdfast WHERE id >= ? AND id % ? = 0 ORDER BY id LIMIT ?",
     startAddress,
     MAX_ROWS_PER_RECORD,
-    count,
+    maxRecords,
   );
 }
 
-export function deleteRecord(storage: Storage, address: number, keptPartCount = 0): void {
+export function deleteRecord(storage: Storage, address: number, keptRowCount = 0): void {
   runQuery(
     storage,
     "DELETE FROM holdfast WHERE id >= ? AND id < ?",
-    address + keptPartCount,
+    address + keptRowCount,
     address + MAX_ROWS_PER_RECORD,
   );
 }
 
 /** Never splits a surrogate pair, since SQLite stores UTF-8. */
-function splitIntoParts(text: string): string[] {
-  const parts: string[] = [];
+function splitIntoRowTexts(text: string): string[] {
+  const rowTexts: string[] = [];
   for (let start = 0; start < text.length; ) {
-    const splitsSurrogatePair = (text.codePointAt(start + MAX_PART_LENGTH - 1) ?? 0) > 0xffff;
-    const end = start + MAX_PART_LENGTH - Number(splitsSurrogatePair);
-    parts.push(text.slice(start, end));
+    const splitsSurrogatePair = (text.codePointAt(start + MAX_ROW_TEXT_LENGTH - 1) ?? 0) > 0xffff;
+    const end = start + MAX_ROW_TEXT_LENGTH - Number(splitsSurrogatePair);
+    rowTexts.push(text.slice(start, end));
     start = end;
   }
-  return parts;
+  return rowTexts;
 }

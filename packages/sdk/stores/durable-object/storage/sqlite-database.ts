@@ -10,7 +10,7 @@ import { WorkingRecord } from "./working-record.ts";
  * One command's view of the database. Reads records on demand and defers all writes until `save`. Addresses don't
  * include the namespace because each object holds only one.
  */
-export class StoredDatabase implements Database {
+export class SqliteDatabase implements Database {
   readonly channels: Database["channels"];
   readonly #storage: Storage;
   readonly #recordsByAddress = new Map<number, WorkingRecord>();
@@ -20,44 +20,46 @@ export class StoredDatabase implements Database {
     this.channels = channels;
   }
 
-  table(context: CommandContext, name: TableName): Table<ExpiringValue> {
+  table(context: CommandContext, tableName: TableName): Table<ExpiringValue> {
     return {
-      get: (key) => this.#openRecord(context, name, key).get(name, key),
-      set: (key, value) => this.#openRecord(context, name, key).set(name, key, value),
-      delete: (key) => this.#openRecord(context, name, key).set(name, key, undefined),
-      scan: (cursor, count) => this.#scan(context, name, cursor, count),
+      get: (key) => this.#openRecord(context, tableName, key).get(tableName, key),
+      set: (key, value) => this.#openRecord(context, tableName, key).set(tableName, key, value),
+      delete: (key) => this.#openRecord(context, tableName, key).set(tableName, key, undefined),
+      scan: (cursor, pageSize) => this.#scan(context, tableName, cursor, pageSize),
     };
   }
 
   /** No-op: records store their locks' fencing tokens when saved. */
   keepFence(): void {}
 
-  lastFence(context: CommandContext, name: string): number {
-    return this.#openRecord(context, "names", name).fence;
+  lastFence(context: CommandContext, lockName: string): number {
+    return this.#openRecord(context, "names", lockName).fence;
   }
 
   /** Writes all changes atomically. Returns whether there were any. */
   save(): boolean {
-    const records = [...this.#recordsByAddress.values()];
-    return this.#storage.transactionSync(() => records.map((record) => record.save()).includes(true));
+    const openRecords = [...this.#recordsByAddress.values()];
+    return this.#storage.transactionSync(() =>
+      openRecords.map((workingRecord) => workingRecord.save()).includes(true),
+    );
   }
 
   #openRecord({ now }: CommandContext, table: TableName, key: string): WorkingRecord {
     const address = recordAddressOf(table, key);
-    const record =
+    const workingRecord =
       this.#recordsByAddress.get(address) ??
       new WorkingRecord(this.#storage, address, now, JSON.stringify(key));
-    this.#recordsByAddress.set(address, record);
-    return record;
+    this.#recordsByAddress.set(address, workingRecord);
+    return workingRecord;
   }
 
-  #scan({ now }: CommandContext, table: TableName, cursor: string, count: number): KeyPage {
+  #scan({ now }: CommandContext, table: TableName, cursor: string, pageSize: number): KeyPage {
     const { start, end } = addressRangeOf(table);
     const { addresses, next } = listAddresses(
       this.#storage,
       Math.max(start, Number(cursor) || 0),
       end,
-      count,
+      pageSize,
     );
     const keys = addresses.flatMap((address) => {
       try {

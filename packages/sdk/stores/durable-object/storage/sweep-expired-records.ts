@@ -27,13 +27,13 @@ export async function ensureSweepScheduled(storage: Storage, now: number): Promi
 export async function sweepExpiredRecords(storage: Storage, now: number): Promise<void> {
   let earliestExpiry = Number.POSITIVE_INFINITY;
   for (let nextAddress = 0, hasMoreRecords = true; hasMoreRecords; ) {
-    const records = listExpiries(storage, nextAddress, BATCH_SIZE);
-    for (const { address, keptUntil } of records) {
+    const recordExpiries = listExpiries(storage, nextAddress, BATCH_SIZE);
+    for (const { address, keptUntil } of recordExpiries) {
       if (keptUntil !== null && keptUntil < now) deleteRecord(storage, address);
       else earliestExpiry = Math.min(earliestExpiry, keptUntil ?? earliestExpiry);
       nextAddress = address + MAX_ROWS_PER_RECORD;
     }
-    hasMoreRecords = records.length === BATCH_SIZE;
+    hasMoreRecords = recordExpiries.length === BATCH_SIZE;
     // Let commands run between batches. While the alarm handler is running, `getAlarm()` reports no alarm, so any
     // command that writes in the meantime will schedule the next sweep.
     await storage.sync();

@@ -33,10 +33,10 @@ export class WorkingRecord {
   readonly #storedRecord: StoredRecord | undefined;
   readonly #contents: RecordContents;
 
-  /** @throws HoldfastError `refused`, naming `errorSubject`, if a newer version wrote the record. */
-  constructor(storage: Storage, address: number, now: number, errorSubject: string) {
+  /** @throws HoldfastError `refused`, naming `labelForErrors`, if a newer version wrote the record. */
+  constructor(storage: Storage, address: number, now: number, labelForErrors: string) {
     const storedRecord = readRecord(storage, address);
-    if (storedRecord && storedRecord.version > FORMAT_VERSION) throw newerVersionError(errorSubject);
+    if (storedRecord && storedRecord.version > FORMAT_VERSION) throw newerVersionError(labelForErrors);
     const { fence, entries } = storedRecord
       ? (decodeTaggedJson(storedRecord.text) as RecordContents)
       : emptyContents();
@@ -47,7 +47,7 @@ export class WorkingRecord {
     this.#contents = {
       fence,
       entries: entries.map((entry) =>
-        isLock(entry) ? { ...entry, value: withComputedExpiry(entry.value) } : entry,
+        isLockEntry(entry) ? { ...entry, value: withComputedExpiry(entry.value) } : entry,
       ),
     };
   }
@@ -80,7 +80,7 @@ export class WorkingRecord {
     if (encodeTaggedJson(this.#contents) === (this.#storedRecord?.text ?? encodeTaggedJson(emptyContents())))
       return false;
     const entries = this.entries();
-    const fence = Math.max(this.fence, ...entries.filter(isLock).map(({ value }) => value.fence));
+    const fence = Math.max(this.fence, ...entries.filter(isLockEntry).map(({ value }) => value.fence));
     const fenceExpiresAt = Math.floor(fence / 1000) + FENCE_RETENTION_MS;
     const keptUntil = Math.max(fenceExpiresAt, ...entries.map(({ value }) => value.keptUntil));
     writeRecord(
@@ -98,6 +98,6 @@ function emptyContents(): RecordContents {
   return { fence: 0, entries: [] };
 }
 
-function isLock(entry: RecordEntry): entry is RecordEntry & { readonly value: Lock } {
+function isLockEntry(entry: RecordEntry): entry is RecordEntry & { readonly value: Lock } {
   return entry.table === "names" && "holders" in entry.value;
 }

@@ -12,23 +12,23 @@ import { lockCommands } from "./lock-commands.ts";
 import { type CommandCallScript, createSender } from "./send-command.ts";
 
 /**
- * A store that turns each command into a `CommandCall`, which `deliverCall` executes locally or remotely.
+ * A store that turns each command into a `CommandCall`, which `dispatchCommand` executes locally or remotely.
  *
  * @param factoryName - The factory function's name, for error messages.
  */
 export function createCommandStore(
   factoryName: string,
-  deliverCall: (call: CommandCall, options: RunOptions) => Promise<unknown>,
+  dispatchCommand: (call: CommandCall, options: RunOptions) => Promise<unknown>,
 ): Store {
   const store: CommandStore & GuardStore & CronStore & CombinedJobStore & OnceStore & FirstStore = {
     run(script, _keys, _args, options = {}) {
       const { call } = script as Partial<CommandCallScript>;
       return call
-        ? (deliverCall(call, options) as Promise<Reply>)
+        ? (dispatchCommand(call, options) as Promise<Reply>)
         : Promise.reject(luaUnsupportedError(factoryName, script.name));
     },
     scan(cursor, pattern, count, options = {}) {
-      // The pattern comes from `keyPattern`: an escaped prefix, then `*}`.
+      // The pattern comes from `lockKeyScanPattern`: an escaped prefix, then `*}`.
       const namespace = pattern.slice(0, pattern.indexOf(":{"));
       const prefix = pattern.slice(0, -"*}".length).replace(/\\(.)/g, "$1");
       return createSender(store, namespace)("list-keys", [cursor, prefix, count], options);
@@ -47,9 +47,9 @@ export function createCommandStore(
   return store;
 }
 
-function luaUnsupportedError(factoryName: string, script: string): Error {
+function luaUnsupportedError(factoryName: string, scriptName: string): Error {
   return invalid(
-    `${factoryName} doesn't support Lua, so it can't run the script "${script}". Custom scripts, quorum nodes, and the ` +
+    `${factoryName} doesn't support Lua, so it can't run the script "${scriptName}". Custom scripts, quorum nodes, and the ` +
       "lock service need Redis; holdfast/gateway provides it for tests. A store wrapper must keep every property: " +
       "{ ...store, run }.",
   );

@@ -4,20 +4,21 @@ import type { OnceCommands } from "../../../once/commands/combined-lock-commands
 import type { CronStoreCommands } from "../../../runs/commands/cron-store.ts";
 import type { CombinedJobCommands } from "../../../runs/commands/piggyback-job-commands.ts";
 import type { InspectsLocks } from "../../../runs/commands/task-reader.ts";
-import type { ReadWithAttempts, RunningAttempt } from "../jobs/detect-crashed-attempts.ts";
+import type { ReplyWithRunningAttempts, RunningAttempt } from "../jobs/detect-crashed-attempts.ts";
 import { LOCK_RETENTION_MS } from "../lock/lock-state.ts";
 import { createSender } from "./send-command.ts";
 
-/** Pass `locks` if the runs' locks are in another store. */
+/** Pass `lockInspector` if the runs' locks are in another store. */
 export function cronCommands(
   store: Store,
   namespace: string,
-  locks: InspectsLocks | undefined,
+  lockInspector: InspectsLocks | undefined,
 ): CronStoreCommands {
-  const send = createSender(store, namespace);
+  const sendCommand = createSender(store, namespace);
 
   async function hasLostLease({ lock, fence, ageMs }: RunningAttempt, options: RunOptions): Promise<boolean> {
-    const { kind = "unused", holders } = await (locks?.inspect(lock) ?? send("inspect", [lock, 1], options));
+    const { kind = "unused", holders } = await (lockInspector?.inspect(lock) ??
+      sendCommand("inspect", [lock, 1], options));
     // A store remembers a lock for a minute after it was last held. If the attempt started within the last minute and
     // this store doesn't know its lock, the lock may be in another store. Don't treat that lease as lost.
     if (kind === "unused" && ageMs <= LOCK_RETENTION_MS) return false;
@@ -26,7 +27,7 @@ export function cronCommands(
 
   async function readWithLeaseCheck<T>(
     options: RunOptions,
-    sendRead: (knownLostIds: string[]) => Promise<ReadWithAttempts<T>>,
+    sendRead: (knownLostAttemptIds: string[]) => Promise<ReplyWithRunningAttempts<T>>,
   ): Promise<T> {
     const { answer: reply, running } = await sendRead([]);
     const isLeaseLost = await Promise.all(running.map((attempt) => hasLostLease(attempt, options)));
@@ -35,42 +36,46 @@ export function cronCommands(
   }
 
   return {
-    begin: (request, options) => send("begin", [request], options),
-    finish: (request, options) => send("finish", [request], options),
-    forget: (request, options) => send("forget", [request], options),
-    removeJob: ({ job }, options) => send("remove-job", [job], options),
+    begin: (request, options) => sendCommand("begin", [request], options),
+    finish: (request, options) => sendCommand("finish", [request], options),
+    forget: (request, options) => sendCommand("forget", [request], options),
+    removeJob: ({ job }, options) => sendCommand("remove-job", [job], options),
     reopen: ({ force, ...task }, options) =>
-      readWithLeaseCheck(options, (lostAttemptIds) => send("reopen", [task, force, lostAttemptIds], options)),
+      readWithLeaseCheck(options, (lostAttemptIds) =>
+        sendCommand("reopen", [task, force, lostAttemptIds], options),
+      ),
     look: ({ tasks, results, details }, options) =>
       readWithLeaseCheck(options, (lostAttemptIds) =>
-        send("look", [tasks, results, lostAttemptIds, details], options),
+        sendCommand("look", [tasks, results, lostAttemptIds, details], options),
       ),
     history: ({ job, limit }, options) =>
-      readWithLeaseCheck(options, (lostAttemptIds) => send("history", [job, limit, lostAttemptIds], options)),
+      readWithLeaseCheck(options, (lostAttemptIds) =>
+        sendCommand("history", [job, limit, lostAttemptIds], options),
+      ),
     jobs: (query, options) =>
-      readWithLeaseCheck(options, (lostAttemptIds) => send("jobs", [query, lostAttemptIds], options)),
+      readWithLeaseCheck(options, (lostAttemptIds) => sendCommand("jobs", [query, lostAttemptIds], options)),
     subscribe: subscribeTo(store, namespace),
   };
 }
 
 export function combinedJobCommands(store: Store, namespace: string): CombinedJobCommands {
-  const send = createSender(store, namespace);
+  const sendCommand = createSender(store, namespace);
   return {
     acquireAndBegin: (request, target, claim, terms, mode, maxWaiters, options) =>
-      send("acquire-and-begin-job", [request, { target, claim, terms }, mode, maxWaiters], options),
+      sendCommand("acquire-and-begin-job", [request, { target, claim, terms }, mode, maxWaiters], options),
     finishAndRelease: (request, lease, claim, options) =>
-      send("finish-and-release-job", [request, { ...lease, ...claim }], options),
-    withdrawStart: (call, options) => send("withdraw-job-start", [call], options),
+      sendCommand("finish-and-release-job", [request, { ...lease, ...claim }], options),
+    withdrawStart: (jobCall, options) => sendCommand("withdraw-job-start", [jobCall], options),
   };
 }
 
 export function onceCommands(store: Store, namespace: string): OnceCommands {
-  const send = createSender(store, namespace);
+  const sendCommand = createSender(store, namespace);
   return {
     acquireAndBegin: (request, target, claim, terms, mode, maxWaiters, options) =>
-      send("acquire-and-begin", [request, { target, claim, terms }, mode, maxWaiters], options),
+      sendCommand("acquire-and-begin", [request, { target, claim, terms }, mode, maxWaiters], options),
     finishAndRelease: (request, lease, claim, options) =>
-      send("finish-and-release", [request, { ...lease, ...claim }], options),
-    withdrawStart: (call, options) => send("withdraw-start", [call], options),
+      sendCommand("finish-and-release", [request, { ...lease, ...claim }], options),
+    withdrawStart: (onceCallId, options) => sendCommand("withdraw-start", [onceCallId], options),
   };
 }

@@ -42,8 +42,8 @@ export function createDatabase(): MemoryDatabase {
     { readonly lock: { readonly fence: number }; readonly earlier: number }
   >();
   const lastFence: Database["lastFence"] = ({ namespace }, name) => {
-    const entry = lastFencesByName.get(`${namespace} ${name}`);
-    return entry ? Math.max(entry.lock.fence, entry.earlier) : 0;
+    const lastFences = lastFencesByName.get(`${namespace} ${name}`);
+    return lastFences ? Math.max(lastFences.lock.fence, lastFences.earlier) : 0;
   };
   return {
     tables,

@@ -4,28 +4,28 @@ import type { CommandContext } from "../database/database.ts";
 import {
   type Delivery,
   rejectAsBusy,
-  rejectAsExhausted,
+  rejectAsOutOfAttempts,
   rejectAsRunning,
   rejectAsSucceeded,
   rejectAsTooSoon,
 } from "./begin-rejections.ts";
 import {
   clampScheduledTime,
+  extendJobRetention,
   findPreviousScheduledTime,
   jobsTable,
-  type Reservation,
-  recordStart,
-  retainJob,
+  type OccurrenceReservation,
+  recordRunStart,
 } from "./job-state.ts";
-import { legacyListRetentionMs } from "./legacy.ts";
-import { addRun, endRun } from "./run-history.ts";
+import { legacyJobListRetentionMs } from "./legacy.ts";
+import { addRun, recordRunOutcome } from "./run-history.ts";
 import {
   compareAttempts,
   findTask,
   hasFingerprintConflict,
   newTask,
   runId,
-  runningRetentionMs,
+  runningTaskRetentionMs,
   saveTask,
   startAttempt,
 } from "./task-state.ts";
@@ -51,10 +51,10 @@ export function begin(context: CommandContext, request: StoreBeginRequest): Begi
 
   if (task.state === "running") {
     // This request has a newer lease, so the attempt recorded as running must have lost its own.
-    endRun(context, request.task, runId(task.latest), { state: "abandoned", endedAt: now });
+    recordRunOutcome(context, request.task, runId(task.latest), { state: "abandoned", endedAt: now });
     Object.assign(task, { state: "abandoned", endedAt: now, error: null });
   }
-  if (isOutOfAttempts(delivery)) return rejectAsExhausted(delivery);
+  if (isOutOfAttempts(delivery)) return rejectAsOutOfAttempts(delivery);
   if (job?.start && isReservedForOtherOccurrence(delivery, job.start))
     return rejectAsTooSoon(delivery, job.start, request.ends.busy);
   startNewAttempt(delivery);
@@ -65,7 +65,7 @@ function replyWithoutLease(delivery: Delivery, isNewTask: boolean): BeginReply {
   const { step: context, ask: request, task, job } = delivery;
   const { now } = context;
   if (request.held) return rejectAsRunning(delivery, now + request.lockAtMostForMs);
-  if (task.state !== "running" && isOutOfAttempts(delivery)) return rejectAsExhausted(delivery);
+  if (task.state !== "running" && isOutOfAttempts(delivery)) return rejectAsOutOfAttempts(delivery);
 
   // New occurrences that arrive within lockAtLeastForMs of each other are treated as one scheduler tick delivered with
   // different IDs. Only the first may queue for the lock.
@@ -74,7 +74,8 @@ function replyWithoutLease(delivery: Delivery, isNewTask: boolean): BeginReply {
       return rejectAsTooSoon(delivery, job.arrival, true);
     const arrivalReservation = { occurrence: request.task.occurrence, until: now + request.lockAtLeastForMs };
     if ((job?.arrival?.until ?? 0) <= now)
-      retainJob(context, request.task.job, runningRetentionMs(request)).arrival = arrivalReservation;
+      extendJobRetention(context, request.task.job, runningTaskRetentionMs(request)).arrival =
+        arrivalReservation;
   }
   return rejectAsBusy(delivery);
 }
@@ -83,30 +84,33 @@ function startNewAttempt({ step: context, ask: request, task, job }: Delivery): 
   const { now } = context;
   startAttempt(task, request, now);
   if (task.previousAt === undefined) task.previousAt = findPreviousScheduledTime(job, request);
-  saveTask(context, task, runningRetentionMs(request));
+  saveTask(context, task, runningTaskRetentionMs(request));
   // A `once` key keeps the previous attempt's error, because calls that waited for that attempt still need it.
   if ("once" in request.task) return;
 
   task.error = null;
   task.countsFor = clampScheduledTime(context, request) ?? now;
   task.longestKeepMs = Math.max(task.longestKeepMs, request.keepForMs);
-  const reservation = { occurrence: request.task.occurrence, until: now + request.lockAtLeastForMs };
-  if (reservation.until > Math.max(job?.start?.until ?? 0, now))
-    retainJob(context, request.task.job, runningRetentionMs(request)).start = reservation;
+  const startReservation = { occurrence: request.task.occurrence, until: now + request.lockAtLeastForMs };
+  if (startReservation.until > Math.max(job?.start?.until ?? 0, now))
+    extendJobRetention(context, request.task.job, runningTaskRetentionMs(request)).start = startReservation;
 }
 
 function recordRunAndReply({ step: context, ask: request, task }: Delivery): BeginReply {
   const { now } = context;
   const { attempts: attempt, previousAt = null } = task;
   if ("job" in request.task) {
-    const keepMs = Math.max(runningRetentionMs(request), request.listedMs ?? legacyListRetentionMs(request));
+    const historyRetentionMs = Math.max(
+      runningTaskRetentionMs(request),
+      request.listedMs ?? legacyJobListRetentionMs(request),
+    );
     const startedAt = task.startedAt ?? now;
-    recordStart(context, request.task.job, request, startedAt, keepMs);
+    recordRunStart(context, request.task.job, request, startedAt, historyRetentionMs);
     addRun(
       context,
       request,
       { id: runId(request), state: "running", attempt, fence: request.fence, startedAt, endedAt: null },
-      keepMs,
+      historyRetentionMs,
     );
   }
   return { state: "began", now, attempt, previousAt, ...(task.wasInterrupted && { interrupted: true }) };
@@ -125,7 +129,7 @@ function isOutOfAttempts({ ask: request, task }: Delivery): boolean {
 
 function isReservedForOtherOccurrence(
   { step: context, ask: request }: Delivery,
-  { occurrence, until }: Reservation,
+  { occurrence, until }: OccurrenceReservation,
 ): boolean {
   return "job" in request.task && until > context.now && occurrence !== request.task.occurrence;
 }

@@ -1,7 +1,7 @@
 import type { StoreBeginRequest } from "../../../runs/commands/cron-store.ts";
 import type { BeginReply, SkipReason } from "../../../runs/commands/task-commands.ts";
 import type { CommandContext } from "../database/database.ts";
-import type { Job, Reservation } from "./job-state.ts";
+import type { Job, OccurrenceReservation } from "./job-state.ts";
 import { addRun, countRejectedOccurrences } from "./run-history.ts";
 import type { TaskState } from "./task-state.ts";
 
@@ -36,7 +36,7 @@ export function rejectAsRunning(delivery: Delivery, endsAt: number): BeginReply 
   return { state: "running", now: delivery.step.now, endsAt };
 }
 
-export function rejectAsExhausted(delivery: Delivery): BeginReply {
+export function rejectAsOutOfAttempts(delivery: Delivery): BeginReply {
   const { attempts, error } = delivery.task;
   recordSkip(delivery, "exhausted");
   return { state: "exhausted", now: delivery.step.now, attempts, error };
@@ -44,7 +44,7 @@ export function rejectAsExhausted(delivery: Delivery): BeginReply {
 
 export function rejectAsTooSoon(
   delivery: Delivery,
-  { until }: Reservation,
+  { until }: OccurrenceReservation,
   isFinalReply: boolean,
 ): BeginReply {
   const { now } = delivery.step;

@@ -16,7 +16,7 @@ export interface RunningAttempt {
   readonly ageMs: number;
 }
 
-export interface ReadWithAttempts<T> {
+export interface ReplyWithRunningAttempts<T> {
   readonly answer: T;
   /** The attempts that `answer` assumes are running. */
   readonly running: readonly RunningAttempt[];
@@ -26,10 +26,10 @@ export interface ReadWithAttempts<T> {
 export function readWithRunningAttempts<T>(
   { now }: CommandContext,
   lostAttemptIds: readonly string[],
-  read: (hasEnded: AttemptEndedCheck) => T,
-): ReadWithAttempts<T> {
+  runReadCommand: (isAttemptOver: AttemptEndedCheck) => T,
+): ReplyWithRunningAttempts<T> {
   const runningAttempts: RunningAttempt[] = [];
-  const reply = read((task) => {
+  const reply = runReadCommand((task) => {
     const lock = chooseLockName(task.id, task.lock);
     const id = `${runId(task.latest)} ${lock}`;
     if (now >= task.deadline || lostAttemptIds.includes(id)) return true;

@@ -1,17 +1,17 @@
 import { onceChannel, taskLock } from "../../../runs/commands/redis-key-names.ts";
 import type { FinishAsk, FinishReply, Task } from "../../../runs/commands/task-commands.ts";
 import { type CommandContext, publish } from "../database/database.ts";
-import { jobsTable, retainJob } from "./job-state.ts";
-import { dropRun, endRun } from "./run-history.ts";
+import { extendJobRetention, jobsTable } from "./job-state.ts";
+import { dropRun, recordRunOutcome } from "./run-history.ts";
 import {
   compareAttempts,
+  extendTaskRetention,
   findTask,
   hasSharedResult,
   newTask,
-  retainTask,
   rollBackAttempt,
   runId,
-  runningRetentionMs,
+  runningTaskRetentionMs,
   saveTask,
   type TaskState,
 } from "./task-state.ts";
@@ -20,24 +20,25 @@ import {
 export function finish(context: CommandContext, request: FinishAsk): FinishReply {
   const { now } = context;
   const task = findTask(context, request.task) ?? newTask(request.task);
-  const outcomeStatus = classifyOutcome(task, request);
-  if (outcomeStatus === "stale") return { state: "stale", now };
-  if (outcomeStatus === "ignored") return { state: "recorded", now };
+  const outcomeClassification = classifyOutcome(task, request);
+  if (outcomeClassification === "stale") return { state: "stale", now };
+  if (outcomeClassification === "ignored") return { state: "recorded", now };
   if (request.state === "withdrawn") {
     withdrawAttempt(context, task, request);
     return { state: "recorded", now };
   }
   const outcome = { ...request, state: request.state };
-  if (outcomeStatus === "new") {
-    const attemptsBefore = task.attempts - Number(compareAttempts(request, task.latest) === 0);
+  if (outcomeClassification === "new") {
+    const previousAttemptCount = task.attempts - Number(compareAttempts(request, task.latest) === 0);
     recordOutcome(context, task, outcome, now);
     // A rejection (a failure with `remembered` set to false) doesn't count as an attempt.
     if ("job" in request.task && request.state === "failed" && !request.remembered)
-      task.attempts = attemptsBefore;
+      task.attempts = previousAttemptCount;
   }
   const endedAt = task.endedAt ?? now;
-  const run = { ...outcome, endedAt, countsFor: task.countsFor ?? endedAt };
-  if (outcomeStatus === "new" || isOutcomeMissingFromJob(context, run)) recordOutcomeInJob(context, run);
+  const endedRun = { ...outcome, endedAt, countsFor: task.countsFor ?? endedAt };
+  if (outcomeClassification === "new" || isOutcomeMissingFromJob(context, endedRun))
+    recordOutcomeInJob(context, endedRun);
   notifyWaiters(context, request.task);
   return { state: "recorded", now: endedAt };
 }
@@ -46,13 +47,13 @@ export function classifyOutcome(
   task: TaskState,
   outcome: Pick<FinishAsk, "fence" | "round" | "state">,
 ): "new" | "repeated" | "ignored" | "stale" {
-  const attemptOrder = compareAttempts(outcome, task.latest);
+  const attemptComparison = compareAttempts(outcome, task.latest);
   // If this attempt succeeded and the task has a later round under the same lease, that round can't be another attempt,
   // because a success is never retried. It must come from `forget` or `reopen`.
-  if (attemptOrder < 0 && outcome.state === "succeeded" && outcome.fence === task.latest.fence)
+  if (attemptComparison < 0 && outcome.state === "succeeded" && outcome.fence === task.latest.fence)
     return "ignored";
-  if (attemptOrder < 0) return "stale";
-  if (attemptOrder > 0) return task.state === "succeeded" ? "stale" : "new";
+  if (attemptComparison < 0) return "stale";
+  if (attemptComparison > 0) return task.state === "succeeded" ? "stale" : "new";
   if (task.state === outcome.state) return "repeated";
   if (task.state === "idle" && outcome.state === "succeeded" && hasSharedResult(task)) return "repeated";
   // Only a success can replace a recorded outcome, because its work is done.
@@ -107,17 +108,17 @@ function isOutcomeMissingFromJob(
   return (job?.lastSucceededAt ?? 0) < endedAt || (job?.succeededUntil ?? 0) < countsFor;
 }
 
-function recordOutcomeInJob(context: CommandContext, run: EndedRun): void {
-  const { task, state, endedAt, host, metadata, error } = run;
+function recordOutcomeInJob(context: CommandContext, endedRun: EndedRun): void {
+  const { task, state, endedAt, host, metadata, error } = endedRun;
   if ("once" in task) return;
-  const job = retainJob(context, task.job, run.keepForMs);
+  const job = extendJobRetention(context, task.job, endedRun.keepForMs);
   if (state === "succeeded") {
     job.lastSucceededAt = Math.max(job.lastSucceededAt ?? 0, endedAt);
-    job.succeededUntil = Math.max(job.succeededUntil ?? 0, run.countsFor);
+    job.succeededUntil = Math.max(job.succeededUntil ?? 0, endedRun.countsFor);
   } else {
     Object.assign(job, { lastFailedAt: endedAt, lastError: error });
   }
-  endRun(context, task, runId(run), { state, endedAt, host, metadata, error });
+  recordRunOutcome(context, task, runId(endedRun), { state, endedAt, host, metadata, error });
 }
 
 /**
@@ -139,11 +140,11 @@ export function withdrawAttempt(
     if (task.attempts === 0 && job?.fence === request.fence) job.start = undefined;
   } else if (task.state === "running") {
     // This request has a newer lease, so the attempt recorded as running must have lost its own.
-    endRun(context, request.task, runId(task.latest), { state: "abandoned", endedAt: context.now });
+    recordRunOutcome(context, request.task, runId(task.latest), { state: "abandoned", endedAt: context.now });
     task.state = "abandoned";
   }
   task.latest = { fence: request.fence, round: request.round };
-  retainTask(context, task, runningRetentionMs(request));
+  extendTaskRetention(context, task, runningTaskRetentionMs(request));
 }
 
 export function notifyWaiters(context: CommandContext, task: Task): void {

@@ -17,8 +17,8 @@ export interface Job {
    * During `lockAtLeastForMs`, only one occurrence may start (`start`), and only one new occurrence may queue
    * (`arrival`).
    */
-  start: Reservation | undefined;
-  arrival: Reservation | undefined;
+  start: OccurrenceReservation | undefined;
+  arrival: OccurrenceReservation | undefined;
   lastSucceededAt: number | null;
   /** The latest `countsFor` time of any successful run. */
   succeededUntil: number | null;
@@ -36,7 +36,7 @@ export interface Schedule {
   readonly until: number;
 }
 
-export interface Reservation {
+export interface OccurrenceReservation {
   readonly occurrence: string;
   readonly until: number;
 }
@@ -48,9 +48,9 @@ export function jobsTable(context: CommandContext): Table<Job> {
   return openTable(context, "jobs");
 }
 
-export function retainJob(context: CommandContext, jobName: string, keepMs: number): Job {
+export function extendJobRetention(context: CommandContext, jobName: string, retentionMs: number): Job {
   const job = jobsTable(context).get(jobName) ?? newJob();
-  job.keptUntil = Math.max(job.keptUntil, context.now + keepMs);
+  job.keptUntil = Math.max(job.keptUntil, context.now + retentionMs);
   jobsTable(context).set(jobName, job);
   return job;
 }
@@ -60,20 +60,20 @@ export function clampScheduledTime({ now }: CommandContext, { scheduledAt }: Beg
   return scheduledAt === null ? null : Math.min(scheduledAt, now + MAX_EARLY_START_MS);
 }
 
-/** `keepMs` is the history retention period. */
-export function recordStart(
+/** `historyRetentionMs` is the history retention period. */
+export function recordRunStart(
   context: CommandContext,
   jobName: string,
   request: BeginAsk,
   startedAt: number,
-  keepMs: number,
+  historyRetentionMs: number,
 ): void {
   const { schedule: expression, timeZone } = request;
   const scheduledAt = clampScheduledTime(context, request);
-  const job = retainJob(
+  const job = extendJobRetention(
     context,
     jobName,
-    expression === null ? keepMs : Math.max(keepMs, SCHEDULED_JOB_RETENTION_MS),
+    expression === null ? historyRetentionMs : Math.max(historyRetentionMs, SCHEDULED_JOB_RETENTION_MS),
   );
   if (expression !== null) {
     // A new schedule takes effect now or, if this run started early, at this run's scheduled time.
@@ -87,7 +87,7 @@ export function recordStart(
       timeZone,
       missedAfterMs,
       since: scheduleEffectiveAt,
-      until: context.now + keepMs,
+      until: context.now + historyRetentionMs,
     };
   }
   if (request.lock === "job" && request.fence >= job.fence) {
@@ -102,11 +102,11 @@ export function recordStart(
  * crashed if no success or failure has been recorded since it started.
  */
 function recordCrash(job: Job): void {
-  const succeededAt = job.lastSucceededAt ?? 0;
-  const failedAt = job.lastFailedAt ?? 0;
-  if ((job.startedAt ?? 0) <= Math.max(succeededAt, failedAt)) return;
+  const lastSucceededAt = job.lastSucceededAt ?? 0;
+  const lastFailedAt = job.lastFailedAt ?? 0;
+  if ((job.startedAt ?? 0) <= Math.max(lastSucceededAt, lastFailedAt)) return;
   job.lastFailedAt = job.startedAt;
-  if (succeededAt > failedAt) job.lastError = null;
+  if (lastSucceededAt > lastFailedAt) job.lastError = null;
 }
 
 /**

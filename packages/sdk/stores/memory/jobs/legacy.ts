@@ -12,7 +12,7 @@ const DAILY_SCHEDULE_PATTERN = /^(\S+ ){2,3}\* \* \*$/;
  * Object can't parse schedules, so it assumes that the next run is a day away if the job runs every day, and a year
  * away otherwise.
  */
-export function legacyListRetentionMs({ schedule }: BeginAsk): number {
+export function legacyJobListRetentionMs({ schedule }: BeginAsk): number {
   if (schedule === null) return 7 * DAY_MS;
   return (90 + (DAILY_SCHEDULE_PATTERN.test(schedule) ? 1 : 366)) * DAY_MS;
 }

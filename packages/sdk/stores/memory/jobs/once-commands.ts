@@ -23,11 +23,11 @@ import {
   findTask,
   hasFingerprintConflict,
   hasSharedResult,
-  isRunningForCall,
-  lastEndedAttempt,
+  isRunningForCallId,
+  lastEndedAttemptNumber,
   newTask,
   rollBackAttempt,
-  runningRetentionMs,
+  runningTaskRetentionMs,
   saveTask,
   startAttempt,
   type TaskState,
@@ -46,7 +46,9 @@ export function acquireAndBegin(
   const task = findTask(context, beginRequest.task) ?? newTask(beginRequest.task);
   // If this call already started the running attempt, this request is a retry and may already hold the lock. Only
   // `acquire` can tell, so don't reply from the stored state.
-  const storedReply = isRunningForCall(task, beginRequest) ? undefined : findStoredReply(task, beginRequest);
+  const storedReply = isRunningForCallId(task, beginRequest)
+    ? undefined
+    : findStoredReply(task, beginRequest);
   if (storedReply) return { lock: "skipped", work: storedReply };
 
   const lock = acquire(context, lockRequest, mode, maxWaiters);
@@ -68,7 +70,7 @@ function findStoredReply(task: TaskState, request: OnceBeginRequest): OnceBeginR
   if (task.state === "succeeded") return successReply;
   // The rest only applies to a call that waited for an attempt that has now ended. Compare attempt numbers instead of
   // checking the state, because a faster call may have already started the next attempt.
-  if (request.awaitedAttempt === 0 || lastEndedAttempt(task) < request.awaitedAttempt) return undefined;
+  if (request.awaitedAttempt === 0 || lastEndedAttemptNumber(task) < request.awaitedAttempt) return undefined;
   if (hasSharedResult(task))
     return fingerprintsDiffer(task.fingerprint, request.fingerprint) ? undefined : successReply;
   return request.shareFailure && error !== null ? { state: "failed", error, details: result } : undefined;
@@ -80,21 +82,21 @@ function beginOnceAttempt(
   request: OnceBeginRequest,
   fence: number,
 ): OnceBeginReply {
-  const attempt = { ...request, fence, round: 1, lock: "task" } as const;
-  if (isRunningForCall(task, request)) {
+  const attemptRequest = { ...request, fence, round: 1, lock: "task" } as const;
+  if (isRunningForCallId(task, request)) {
     // This call already started an attempt, but the reply was lost, so the function never ran. Replace that attempt
     // with this one.
     rollBackAttempt(task);
-  } else if (compareAttempts(attempt, task.latest) <= 0) {
+  } else if (compareAttempts(attemptRequest, task.latest) <= 0) {
     return { state: "stale" };
   } else if (task.state === "running") {
     // The previous attempt crashed, so there's no error to share.
     task.state = "abandoned";
     task.error = null;
   }
-  startAttempt(task, attempt, context.now);
+  startAttempt(task, attemptRequest, context.now);
   task.begunBy = request.id;
-  saveTask(context, task, runningRetentionMs(request));
+  saveTask(context, task, runningTaskRetentionMs(request));
   return { state: "began", now: context.now, attempt: task.attempts, interrupted: task.wasInterrupted };
 }
 
@@ -108,18 +110,18 @@ export function finishAndRelease(
   // Attempts only start under this lock, so if it's still held, no later attempt has started.
   const lock = findLock(context, lease.name);
   const isHeld = lock !== undefined && findOwnLease(lock, lease)?.fence === lease.fence;
-  const outcomeStatus = isHeld ? "new" : classifyOutcome(task, outcome);
-  if (outcomeStatus === "new" && outcome.state !== "withdrawn") {
+  const outcomeClassification = isHeld ? "new" : classifyOutcome(task, outcome);
+  if (outcomeClassification === "new" && outcome.state !== "withdrawn") {
     task.attempts = request.attempt;
     recordOutcome(context, task, { ...outcome, state: outcome.state }, request.endedAt);
   }
   const wasHeld = release(context, lease.name, lease);
   notifyWaiters(context, request.task);
-  return { wasHeld, work: outcomeStatus === "stale" ? "stale" : "recorded" };
+  return { wasHeld, work: outcomeClassification === "stale" ? "stale" : "recorded" };
 }
 
 /** Cancels any attempt started by a call that got no reply. */
-export function withdrawStart(context: CommandContext, call: OnceCallId): void {
-  const task = findTask(context, call.task);
-  if (task && isRunningForCall(task, call)) rollBackAttempt(task);
+export function withdrawStart(context: CommandContext, onceCallId: OnceCallId): void {
+  const task = findTask(context, onceCallId.task);
+  if (task && isRunningForCallId(task, onceCallId)) rollBackAttempt(task);
 }

@@ -1,7 +1,10 @@
 import type { Claim } from "../../../core/commands/attempt-types.ts";
 import type { AcquireMode } from "../../../core/commands/lease-commands.ts";
 import type { PiggybackAcquireReply } from "../../../core/commands/piggyback-scripts.ts";
-import type { DeliveryStartRequest, JobCall } from "../../../runs/commands/piggyback-job-commands.ts";
+import type {
+  DeliveryStartRequest,
+  JobDeliveryIdentity,
+} from "../../../runs/commands/piggyback-job-commands.ts";
 import type { FinishAndReleaseReply } from "../../../runs/commands/piggyback-task-commands.ts";
 import type { BeginReply, FinishAsk } from "../../../runs/commands/task-commands.ts";
 import type { CommandContext } from "../database/database.ts";
@@ -11,35 +14,35 @@ import type { LockRequest } from "../lock/lock-state.ts";
 import { begin } from "./begin-attempt.ts";
 import { finish, withdrawAttempt } from "./finish-attempt.ts";
 import {
+  extendTaskRetention,
   findTask,
   hasFingerprintConflict,
-  isRunningForCall,
+  isRunningForCallId,
   newTask,
-  retainTask,
-  runningRetentionMs,
+  runningTaskRetentionMs,
   type TaskState,
 } from "./task-state.ts";
 
 // Runs a job in two requests: the start is piggybacked on the acquire, and the finish on the release.
 
-const MAX_TRACKED_CALLS = 16;
+const MAX_TRACKED_CALL_IDS = 16;
 
 export function acquireAndBeginJob(
   context: CommandContext,
-  { wouldQueue, ...delivery }: DeliveryStartRequest,
+  { wouldQueue, ...startRequest }: DeliveryStartRequest,
   lockRequest: LockRequest,
   mode: AcquireMode,
   maxWaiters: number,
 ): PiggybackAcquireReply<BeginReply> {
-  const existingTask = findTask(context, delivery.task);
+  const existingTask = findTask(context, startRequest.task);
   if (
     existingTask &&
-    !hasFingerprintConflict(existingTask, delivery.fingerprint) &&
-    hasCallEnded(existingTask, delivery)
+    !hasFingerprintConflict(existingTask, startRequest.fingerprint) &&
+    hasCallEnded(existingTask, startRequest)
   )
     return { lock: "skipped", work: { state: "stale", now: context.now } };
 
-  const beginRequest = { ...delivery, fence: 0, round: 1, held: false };
+  const beginRequest = { ...startRequest, fence: 0, round: 1, held: false };
   const lockAtLeastForMs = wouldQueue ? beginRequest.lockAtLeastForMs : 0;
   const precheckReply = begin(context, {
     ...beginRequest,
@@ -55,7 +58,7 @@ export function acquireAndBeginJob(
   const task = findTask(context, beginRequest.task);
   if (task && beginReply.state === "began") {
     task.begunBy = beginRequest.id;
-    recordCall(task, beginRequest);
+    recordCallId(task, beginRequest);
   }
   return { lock, work: beginReply };
 }
@@ -73,25 +76,25 @@ export function finishAndReleaseJob(
  * Cancels any attempt that this call started. Used when the call got no reply to its start request. If that request is
  * still in flight, it will be rejected as stale.
  */
-export function withdrawJobStart(context: CommandContext, call: JobCall): void {
-  const task = findTask(context, call.task) ?? newTask(call.task);
-  if (isRunningForCall(task, call)) {
-    withdrawAttempt(context, task, { ...call, ...task.latest });
-  } else if (task.state !== "succeeded" && !hasCallEnded(task, call)) {
-    recordCall(task, call);
-    retainTask(context, task, runningRetentionMs(call));
+export function withdrawJobStart(context: CommandContext, jobCall: JobDeliveryIdentity): void {
+  const task = findTask(context, jobCall.task) ?? newTask(jobCall.task);
+  if (isRunningForCallId(task, jobCall)) {
+    withdrawAttempt(context, task, { ...jobCall, ...task.latest });
+  } else if (task.state !== "succeeded" && !hasCallEnded(task, jobCall)) {
+    recordCallId(task, jobCall);
+    extendTaskRetention(context, task, runningTaskRetentionMs(jobCall));
   }
 }
 
-function recordCall(task: TaskState, { id }: JobCall): void {
+function recordCallId(task: TaskState, { id }: JobDeliveryIdentity): void {
   const { calls = [] } = task;
-  if (!calls.includes(id)) task.calls = [id, ...calls].slice(0, MAX_TRACKED_CALLS);
+  if (!calls.includes(id)) task.calls = [id, ...calls].slice(0, MAX_TRACKED_CALL_IDS);
 }
 
 /**
  * Whether the call gave up or its attempt ended. If so, its delayed requests must be rejected, or they would start an
  * attempt that nobody runs.
  */
-function hasCallEnded(task: TaskState, call: JobCall): boolean {
-  return (task.calls?.includes(call.id) ?? false) && !isRunningForCall(task, call);
+function hasCallEnded(task: TaskState, jobCall: JobDeliveryIdentity): boolean {
+  return (task.calls?.includes(jobCall.id) ?? false) && !isRunningForCallId(task, jobCall);
 }

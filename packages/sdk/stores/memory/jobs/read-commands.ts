@@ -17,13 +17,13 @@ export function readTaskRecord(
   context: CommandContext,
   taskId: Task,
   { results, details }: { readonly results: boolean; readonly details: boolean },
-  hasEnded: AttemptEndedCheck,
+  isAttemptOver: AttemptEndedCheck,
 ): TaskRecord | null {
   const task = findTask(context, taskId);
   if (!task) return null;
   const { state, attempts: attempt, startedAt, remembered, error } = task;
-  const onceDetails = { ...describeOnce(task, results), ...(details && { keptUntil: task.keptUntil }) };
-  const record = {
+  const onceDetails = { ...buildOnceDetails(task, results), ...(details && { keptUntil: task.keptUntil }) };
+  const baseRecord = {
     attempt,
     startedAt,
     result: results ? task.result : null,
@@ -31,11 +31,11 @@ export function readTaskRecord(
     error,
     ...((results || details) && "once" in taskId && { once: onceDetails }),
   };
-  if (state !== "running") return { ...record, state, endedAt: task.endedAt };
-  return { ...record, state: hasEnded(task) ? "abandoned" : "running", endedAt: null };
+  if (state !== "running") return { ...baseRecord, state, endedAt: task.endedAt };
+  return { ...baseRecord, state: isAttemptOver(task) ? "abandoned" : "running", endedAt: null };
 }
 
-function describeOnce(task: TaskState, withResult: boolean): OnceDetails {
+function buildOnceDetails(task: TaskState, withResult: boolean): OnceDetails {
   const { latest, resultTypes, sharedAttempt: attempt, fingerprint } = task;
   const hasResult = task.state === "succeeded" || hasSharedResult(task);
   return {
@@ -50,20 +50,20 @@ export function readHistory(
   context: CommandContext,
   jobName: string,
   limit: number,
-  hasEnded: AttemptEndedCheck,
+  isAttemptOver: AttemptEndedCheck,
 ): JobHistory {
   const job = jobsTable(context).get(jobName);
   const schedule = job?.schedule && context.now < job.schedule.until ? job.schedule : undefined;
   const allRuns = (historiesTable(context).get(jobName)?.runs ?? []).map((run) =>
-    withActualState(context, run, hasEnded),
+    resolveRunState(context, run, isAttemptOver),
   );
   const latestRuns = allRuns.slice(0, limit).flat();
   const startedRuns = allRuns.flat().filter(hasStarted);
-  const requiredRuns = [startedRuns[0], startedRuns.find(({ state }) => state !== "running")];
+  const alwaysIncludedRuns = [startedRuns[0], startedRuns.find(({ state }) => state !== "running")];
   const olderRuns =
     latestRuns.length < limit
       ? []
-      : startedRuns.filter((run) => requiredRuns.includes(run) && !latestRuns.includes(run));
+      : startedRuns.filter((run) => alwaysIncludedRuns.includes(run) && !latestRuns.includes(run));
   return {
     now: context.now,
     schedule: schedule?.expression ?? null,
@@ -82,12 +82,16 @@ export function readHistory(
  * Returns the run with its actual state. A run recorded as `running` may turn out to be abandoned or withdrawn. For a
  * withdrawn run, returns an empty list.
  */
-function withActualState(context: CommandContext, run: RunRecord, hasEnded: AttemptEndedCheck): RunRecord[] {
+function resolveRunState(
+  context: CommandContext,
+  run: RunRecord,
+  isAttemptOver: AttemptEndedCheck,
+): RunRecord[] {
   if (run.state !== "running") return [run];
   const task = findTask(context, run);
   const isLatestAttempt = task !== undefined && runId(task.latest) === run.id;
   if (isLatestAttempt && task.state === "idle") return [];
-  return [isLatestAttempt && !hasEnded(task) ? run : { ...run, state: "abandoned" }];
+  return [isLatestAttempt && !isAttemptOver(task) ? run : { ...run, state: "abandoned" }];
 }
 
 const JOBS_PER_PAGE = 50;
@@ -95,12 +99,12 @@ const JOBS_PER_PAGE = 50;
 export function readJobs(
   context: CommandContext,
   { prefix, cursor, limit }: Parameters<CronCommands["jobs"]>[0],
-  hasEnded: AttemptEndedCheck,
+  isAttemptOver: AttemptEndedCheck,
 ): JobPage {
   const page = jobsTable(context).scan(cursor, JOBS_PER_PAGE);
   const jobHistories = page.keys
     .filter((jobName) => jobName.startsWith(prefix))
-    .map((job) => ({ job, ...readHistory(context, job, limit, hasEnded) }));
+    .map((job) => ({ job, ...readHistory(context, job, limit, isAttemptOver) }));
   return {
     jobs: jobHistories.filter(({ schedule, runs }) => schedule !== null || runs.length > 0),
     cursor: page.cursor,

@@ -1,21 +1,21 @@
 import type { ForgetAsk, Reopened, Task } from "../../../runs/commands/task-commands.ts";
 import type { CommandContext } from "../database/database.ts";
 import type { AttemptEndedCheck } from "./detect-crashed-attempts.ts";
-import { endRun } from "./run-history.ts";
+import { recordRunOutcome } from "./run-history.ts";
 import { findTask, runId } from "./task-state.ts";
 
 export function reopen(
   context: CommandContext,
   taskId: Task,
   force: boolean,
-  hasEnded: AttemptEndedCheck,
+  isAttemptOver: AttemptEndedCheck,
 ): Reopened {
   const task = findTask(context, taskId);
   if (!task) return "unknown";
   if (task.state === "succeeded" && !force) return "succeeded";
   if (task.state === "running") {
-    if (!hasEnded(task)) return "running";
-    endRun(context, taskId, runId(task.latest), { state: "abandoned", endedAt: context.now });
+    if (!isAttemptOver(task)) return "running";
+    recordRunOutcome(context, taskId, runId(task.latest), { state: "abandoned", endedAt: context.now });
   }
   // If the task succeeded, increment the round so that a duplicate report of that success can't mark it as succeeded
   // again. Otherwise, keep the round so that the latest attempt can still report a success.

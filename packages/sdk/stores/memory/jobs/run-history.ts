@@ -18,16 +18,16 @@ export function historiesTable(context: CommandContext): Table<History> {
 export function addRun(
   context: CommandContext,
   { task, scheduledAt, host, metadata }: BeginAsk,
-  entry: Pick<RunRecord, "id" | "state" | "why" | "attempt" | "fence" | "startedAt" | "endedAt">,
-  keepMs: number,
+  newRun: Pick<RunRecord, "id" | "state" | "why" | "attempt" | "fence" | "startedAt" | "endedAt">,
+  historyRetentionMs: number,
 ): void {
   if ("once" in task) return;
   const history = historiesTable(context).get(task.job) ?? { runs: [], keptUntil: 0 };
-  history.keptUntil = Math.max(history.keptUntil, context.now + keepMs);
+  history.keptUntil = Math.max(history.keptUntil, context.now + historyRetentionMs);
   historiesTable(context).set(task.job, history);
-  if (history.runs.some(({ id }) => id === entry.id)) return;
+  if (history.runs.some(({ id }) => id === newRun.id)) return;
 
-  history.runs.unshift({ ...task, ...entry, scheduledAt, host, metadata: copyJson(metadata), error: null });
+  history.runs.unshift({ ...task, ...newRun, scheduledAt, host, metadata: copyJson(metadata), error: null });
   // Sort, because this run may not be the newest. If the job was removed, a retried request can add its run again after
   // newer ones.
   history.runs.sort((a, b) => b.startedAt - a.startedAt);
@@ -39,7 +39,12 @@ export function addRun(
 }
 
 /** Records a run's outcome, unless it's already recorded. */
-export function endRun(context: CommandContext, task: Task, id: string, outcome: Partial<RunRecord>): void {
+export function recordRunOutcome(
+  context: CommandContext,
+  task: Task,
+  id: string,
+  outcome: Partial<RunRecord>,
+): void {
   const history = "job" in task && historiesTable(context).get(task.job);
   if (history)
     history.runs = history.runs.map((run) =>

@@ -68,17 +68,17 @@ export function findTask(context: CommandContext, taskId: Task): TaskState | und
   return tasksTable(context).get(taskKey(taskId));
 }
 
-export function saveTask(context: CommandContext, task: TaskState, keepMs: number): void {
-  task.keptUntil = context.now + Math.max(keepMs, task.longestKeepMs);
+export function saveTask(context: CommandContext, task: TaskState, retentionMs: number): void {
+  task.keptUntil = context.now + Math.max(retentionMs, task.longestKeepMs);
   tasksTable(context).set(taskKey(task.id), task);
 }
 
 /**
- * Keeps a task for at least `keepMs` from now. Used when no function ran. Unlike `saveTask`, this doesn't restart the
+ * Keeps a task for at least `retentionMs` from now. Used when no function ran. Unlike `saveTask`, this doesn't restart the
  * `longestKeepMs` period.
  */
-export function retainTask(context: CommandContext, task: TaskState, keepMs: number): void {
-  task.keptUntil = Math.max(task.keptUntil, context.now + keepMs);
+export function extendTaskRetention(context: CommandContext, task: TaskState, retentionMs: number): void {
+  task.keptUntil = Math.max(task.keptUntil, context.now + retentionMs);
   tasksTable(context).set(taskKey(task.id), task);
 }
 
@@ -106,12 +106,12 @@ export function hasFingerprintConflict(task: TaskState, fingerprint: string): bo
 }
 
 /** The number of the last attempt that ended, which produced the task's result and error. */
-export function lastEndedAttempt({ state, attempts }: TaskState): number {
+export function lastEndedAttemptNumber({ state, attempts }: TaskState): number {
   return state === "running" ? attempts - 1 : attempts;
 }
 
 export function hasSharedResult(task: TaskState): boolean {
-  return task.sharedAttempt > 0 && task.sharedAttempt === lastEndedAttempt(task);
+  return task.sharedAttempt > 0 && task.sharedAttempt === lastEndedAttemptNumber(task);
 }
 
 export function startAttempt(
@@ -134,7 +134,7 @@ export function startAttempt(
   if ("once" in task.id || request.fingerprint !== "") task.fingerprint = request.fingerprint;
 }
 
-export function isRunningForCall(task: TaskState, { id }: Pick<BeginAsk, "id">): boolean {
+export function isRunningForCallId(task: TaskState, { id }: Pick<BeginAsk, "id">): boolean {
   return task.state === "running" && task.begunBy === id;
 }
 
@@ -148,7 +148,7 @@ export function rollBackAttempt(task: TaskState): void {
 }
 
 /** How long to retain a task whose attempt may still be running. */
-export function runningRetentionMs(request: {
+export function runningTaskRetentionMs(request: {
   readonly keepForMs: number;
   readonly lockAtMostForMs: number;
 }): number {

@@ -3,15 +3,15 @@ import type { AcquireAllReply } from "../../../core/commands/decode-replies.ts";
 import type { CommandContext } from "../database/database.ts";
 import { kindMismatchError } from "../database/lock-names-table.ts";
 import {
-  describeBusy,
+  describeBusyLock,
   extendLease,
   findHolder,
   grantLease,
   hasCapacity,
   nextFence,
-  raiseFence,
+  raiseFencingToken,
 } from "./holders.ts";
-import { hasAttemptEnded, openLock, readLock } from "./lock-state.ts";
+import { getOrCreateLock, hasAttemptEnded, readLockOrEmpty } from "./lock-state.ts";
 import { advanceLockState } from "./waiter-queue.ts";
 
 /**
@@ -28,13 +28,13 @@ export function acquireAll(
   let { owner } = claim;
   let fence = 0;
   for (const [index, name] of names.entries()) {
-    const lock = readLock(context, name);
+    const lock = readLockOrEmpty(context, name);
     if (lock.kind !== "mutex" && lock.kind !== "unused") throw kindMismatchError(name, lock);
     advanceLockState(context, lock);
     if (hasAttemptEnded(lock, claim.attempt, now)) return { status: "ended" };
     const holder = findHolder(lock, claim.attempt);
     if (!holder && !hasCapacity(lock, 1, 1, now))
-      return { status: "held", blocked: index, ...describeBusy(lock, now), serverNow: now };
+      return { status: "held", blocked: index, ...describeBusyLock(lock, now), serverNow: now };
     // A retry, possibly from another process, keeps the lease's original owner.
     owner = holder?.owner ?? owner;
     fence = Math.max(fence, holder?.fence ?? nextFence(lock, now));
@@ -42,10 +42,10 @@ export function acquireAll(
 
   for (const name of names) {
     const request = { target: mutex(name), claim: { ...claim, owner }, terms };
-    const lock = openLock(context, request.target);
+    const lock = getOrCreateLock(context, request.target);
     const holder = findHolder(lock, claim.attempt) ?? grantLease(lock, request, terms.ttlMs, now);
     extendLease(holder, terms.ttlMs, now);
-    raiseFence(lock, holder, fence);
+    raiseFencingToken(lock, holder, fence);
     advanceLockState(context, lock);
   }
   return {

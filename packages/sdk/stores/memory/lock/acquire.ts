@@ -3,7 +3,7 @@ import type { AcquireMode } from "../../../core/commands/lease-commands.ts";
 import type { CommandContext } from "../database/database.ts";
 import { kindMismatchError } from "../database/lock-names-table.ts";
 import {
-  describeBusy,
+  describeBusyLock,
   endLease,
   expireLeases,
   extendLease,
@@ -11,7 +11,7 @@ import {
   grantLease,
   hasCapacity,
 } from "./holders.ts";
-import { type Holder, hasAttemptEnded, type Lock, type LockRequest, openLock } from "./lock-state.ts";
+import { getOrCreateLock, type Holder, hasAttemptEnded, type Lock, type LockRequest } from "./lock-state.ts";
 import { advanceLockState, findWaiter, joinQueue, leaveQueue, listActiveWaiters } from "./waiter-queue.ts";
 
 /**
@@ -21,23 +21,23 @@ import { advanceLockState, findWaiter, joinQueue, leaveQueue, listActiveWaiters 
 export function acquire(
   context: CommandContext,
   request: LockRequest,
-  mode: AcquireMode,
+  acquireMode: AcquireMode,
   maxWaiters: number,
 ): AcquireReply {
-  const lock = openLock(context, request.target);
-  const findCallingWaiter = () => findWaiter(lock, request.claim.attempt);
+  const lock = getOrCreateLock(context, request.target);
+  const findRequestingWaiter = () => findWaiter(lock, request.claim.attempt);
   // Don't serve waiters before a steal, which would immediately revoke their new leases.
-  if (mode === "barge-steal") expireLeases(lock, context.now);
-  else advanceLockState(context, lock, findCallingWaiter());
-  const reply = handleAcquire(lock, request, mode, maxWaiters, context.now);
-  advanceLockState(context, lock, findCallingWaiter());
+  if (acquireMode === "barge-steal") expireLeases(lock, context.now);
+  else advanceLockState(context, lock, findRequestingWaiter());
+  const reply = handleAcquire(lock, request, acquireMode, maxWaiters, context.now);
+  advanceLockState(context, lock, findRequestingWaiter());
   return reply;
 }
 
 function handleAcquire(
   lock: Lock,
   request: LockRequest,
-  mode: AcquireMode,
+  acquireMode: AcquireMode,
   maxWaiters: number,
   now: number,
 ): AcquireReply {
@@ -50,29 +50,29 @@ function handleAcquire(
   const capacity = lock.isResized ? Math.min(target.capacity, lock.capacity) : target.capacity;
   if (target.weight > capacity) throw kindMismatchError(target.name, lock);
 
-  if (mode === "barge-steal") {
+  if (acquireMode === "barge-steal") {
     for (const currentHolder of lock.holders) endLease(lock, currentHolder, "broken", now);
     lock.closedUntil = 0;
   }
   const queueLength = listActiveWaiters(lock).length;
-  const isFair = mode === "try" || mode === "wait";
+  const isFair = acquireMode === "try" || acquireMode === "wait";
   const canSkipQueue = !isFair || queueLength === 0;
   if (canSkipQueue && hasCapacity(lock, target.weight, capacity, now))
     return grantToCaller(lock, request, now);
 
-  if (mode === "try" || mode === "barge-try") return busyReply("held", lock, queueLength, now);
+  if (acquireMode === "try" || acquireMode === "barge-try") return busyReply("held", lock, queueLength, now);
   const existingWaiter = findWaiter(lock, claim.attempt);
   if (!existingWaiter && maxWaiters > 0 && queueLength >= maxWaiters)
     return busyReply("full", lock, queueLength, now);
   const waiter = existingWaiter ?? joinQueue(lock, request, capacity, now);
   waiter.askedAt = now;
   waiter.isSkipped = false;
-  const position = listActiveWaiters(lock).indexOf(waiter) + 1;
+  const queuePosition = listActiveWaiters(lock).indexOf(waiter) + 1;
   // A skipped waiter regains its place when it polls again, so it may now be at the front. The free capacity may be
   // enough for this waiter even if it wasn't enough for the one behind it, so check for room.
-  if (position === 1 && hasCapacity(lock, target.weight, waiter.capacity, now))
+  if (queuePosition === 1 && hasCapacity(lock, target.weight, waiter.capacity, now))
     return grantToCaller(lock, request, now);
-  return busyReply("queued", lock, position, now);
+  return busyReply("queued", lock, queuePosition, now);
 }
 
 function grantToCaller(lock: Lock, request: LockRequest, now: number): AcquireReply {
@@ -98,5 +98,5 @@ function busyReply(
   queuePosition: number,
   now: number,
 ): AcquireReply {
-  return { status, ...describeBusy(lock, now), place: queuePosition, serverNow: now };
+  return { status, ...describeBusyLock(lock, now), place: queuePosition, serverNow: now };
 }

@@ -1,46 +1,48 @@
 import type { Target } from "../../../core/commands/attempt-types.ts";
 import type { CommandContext } from "../database/database.ts";
-import { namesTable } from "../database/lock-names-table.ts";
+import { lockNamesTable } from "../database/lock-names-table.ts";
 import { endLease, expireLeases } from "./holders.ts";
 import { hashAttempt } from "./inspect.ts";
-import { type Holder, openLock, readLock, recordRequestOutcome } from "./lock-state.ts";
+import { getOrCreateLock, type Holder, readLockOrEmpty, recordRequestOutcome } from "./lock-state.ts";
 import { advanceLockState } from "./waiter-queue.ts";
 
 // Operator commands. `callId` identifies each call so that a retry doesn't undo later changes.
 
 /**
- * Revokes all leases and returns whether there were any. Pass a fencing token or attempt hash as `leaseFilter` to
+ * Revokes all leases and returns whether there were any. Pass a fencing token or attempt hash as `fenceOrAttemptHash` to
  * revoke just that lease.
  */
 export function forceRelease(
   context: CommandContext,
   name: string,
   callId: string,
-  leaseFilter: string | undefined,
+  fenceOrAttemptHash: string | undefined,
 ): boolean {
-  const lock = readLock(context, name);
+  const lock = readLockOrEmpty(context, name);
   if (lock.outcomes.has(callId)) return lock.outcomes.get(callId) === "broke-a-lease";
   // Don't serve waiters yet, or their new leases would be revoked too.
   expireLeases(lock, context.now);
   const matchesFilter = ({ attempt, fence }: Holder) =>
-    leaseFilter === undefined || leaseFilter === String(fence) || leaseFilter === hashAttempt(attempt);
+    fenceOrAttemptHash === undefined ||
+    fenceOrAttemptHash === String(fence) ||
+    fenceOrAttemptHash === hashAttempt(attempt);
   const revokedLeases = lock.holders.filter(matchesFilter);
   for (const holder of revokedLeases) endLease(lock, holder, "broken", context.now);
   recordRequestOutcome(lock, callId, revokedLeases.length > 0 ? "broke-a-lease" : "broke-nothing");
   lock.usedAt = context.now;
-  namesTable(context).set(name, lock);
+  lockNamesTable(context).set(name, lock);
   advanceLockState(context, lock);
   return revokedLeases.length > 0;
 }
 
 /** Existing leases remain even if they no longer fit. */
-export function resize(context: CommandContext, target: Target, callId: string): void {
-  const lock = openLock(context, target);
+export function resize(context: CommandContext, lockTarget: Target, callId: string): void {
+  const lock = getOrCreateLock(context, lockTarget);
   if (lock.outcomes.has(callId)) return;
   recordRequestOutcome(lock, callId, "resized");
-  lock.capacity = target.capacity;
+  lock.capacity = lockTarget.capacity;
   lock.isResized = true;
-  for (const waiter of lock.waiters) waiter.capacity = target.capacity;
+  for (const waiter of lock.waiters) waiter.capacity = lockTarget.capacity;
   lock.usedAt = context.now;
   advanceLockState(context, lock);
 }

@@ -11,12 +11,12 @@ export function findOwnLease(lock: Lock, { attempt, owner }: Claim): Holder | un
   return holder?.owner === owner ? holder : undefined;
 }
 
-export function usedWeight(lock: Lock): number {
+export function totalHolderWeight(lock: Lock): number {
   return lock.holders.reduce((sum, { weight }) => sum + weight, 0);
 }
 
 export function hasCapacity(lock: Lock, weight: number, capacity: number, now: number): boolean {
-  return lock.closedUntil <= now && usedWeight(lock) + weight <= capacity;
+  return lock.closedUntil <= now && totalHolderWeight(lock) + weight <= capacity;
 }
 
 /** Fencing tokens are at least the current time in microseconds, so they keep increasing after a lock is deleted. */
@@ -25,7 +25,7 @@ export function nextFence(lock: Lock, now: number): number {
 }
 
 /** Later acquisitions get a higher token. */
-export function raiseFence(lock: Lock, holder: Holder, fence: number): void {
+export function raiseFencingToken(lock: Lock, holder: Holder, fence: number): void {
   holder.fence = Math.max(holder.fence, fence);
   lock.fence = Math.max(lock.fence, fence);
 }
@@ -33,7 +33,7 @@ export function raiseFence(lock: Lock, holder: Holder, fence: number): void {
 export function grantLease(
   lock: Lock,
   { target, claim, terms }: LockRequest,
-  leaseMs: number,
+  leaseDurationMs: number,
   now: number,
 ): Holder {
   lock.fence = nextFence(lock, now);
@@ -43,7 +43,7 @@ export function grantLease(
     attempt: claim.attempt,
     owner: claim.owner,
     fence: lock.fence,
-    expiresAt: now + leaseMs,
+    expiresAt: now + leaseDurationMs,
     weight: target.weight,
     mode: target.mode,
     isReserved: false,
@@ -82,12 +82,12 @@ export function sortByExpiry(holders: readonly Holder[]): Holder[] {
 }
 
 /** When capacity may free up without a release: when the lock delay ends or the next lease expires. */
-export function nextFreeTime(lock: Lock, now: number): number {
+export function nextAvailableAt(lock: Lock, now: number): number {
   if (lock.closedUntil > now) return lock.closedUntil;
   return sortByExpiry(lock.holders)[0]?.expiresAt ?? now;
 }
 
-export function describeBusy(lock: Lock, now: number): Busy {
+export function describeBusyLock(lock: Lock, now: number): Busy {
   const grantedAt = Math.floor(lock.fence / 1000);
-  return { freeInMs: nextFreeTime(lock, now) - now, heldForMs: Math.max(now - grantedAt, 0) };
+  return { freeInMs: nextAvailableAt(lock, now) - now, heldForMs: Math.max(now - grantedAt, 0) };
 }

@@ -5,24 +5,24 @@ import type { HolderReply, InspectReply, WaiterReply } from "../../../core/comma
 import type { ListedLock } from "../../../core/commands/read-lock-records.ts";
 import type { Json } from "../../../core/types.ts";
 import type { CommandContext } from "../database/database.ts";
-import { sortByExpiry, usedWeight } from "./holders.ts";
-import { findLock, type Holder, readLock, type Waiter } from "./lock-state.ts";
+import { sortByExpiry, totalHolderWeight } from "./holders.ts";
+import { findLock, type Holder, readLockOrEmpty, type Waiter } from "./lock-state.ts";
 import { advanceLockState, hasTimedOut, isWaiterAbsent, listActiveWaiters } from "./waiter-queue.ts";
 
 export function inspect(context: CommandContext, name: string, limit: number): InspectReply {
-  const lock = readLock(context, name);
+  const lock = readLockOrEmpty(context, name);
   advanceLockState(context, lock);
-  const queue = listActiveWaiters(lock);
+  const activeWaiters = listActiveWaiters(lock);
   return {
     kind: lock.kind,
     capacity: lock.capacity,
-    used: usedWeight(lock),
+    used: totalHolderWeight(lock),
     fence: lock.fence,
     serverNow: context.now,
     closedUntil: lock.closedUntil > context.now ? lock.closedUntil : 0,
-    waiting: queue.length,
+    waiting: activeWaiters.length,
     holders: sortByExpiry(lock.holders).slice(0, limit).map(describeHolder),
-    waiters: queue.slice(0, limit).map((waiter) => describeWaiter(context, waiter)),
+    waiters: activeWaiters.slice(0, limit).map((waiter) => describeWaiter(context, waiter)),
   };
 }
 
@@ -53,7 +53,7 @@ export function summarizeLock(context: CommandContext, name: string): ListedLock
     name,
     kind: lock.kind,
     capacity: lock.capacity,
-    used: usedWeight({ ...lock, holders }),
+    used: totalHolderWeight({ ...lock, holders }),
     holders: holders.length,
     waiting: listActiveWaiters(lock).length,
     lastFence: lock.fence,

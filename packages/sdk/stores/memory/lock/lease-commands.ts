@@ -2,7 +2,7 @@ import type { Claim, Target } from "../../../core/commands/attempt-types.ts";
 import type { ConvertReply } from "../../../core/commands/decode-replies.ts";
 import type { LeaseMode } from "../../../core/types.ts";
 import type { CommandContext } from "../database/database.ts";
-import { kindMismatchError, namesTable } from "../database/lock-names-table.ts";
+import { kindMismatchError, lockNamesTable } from "../database/lock-names-table.ts";
 import {
   endLease,
   expireLeases,
@@ -10,9 +10,16 @@ import {
   findOwnLease,
   hasCapacity,
   nextFence,
-  raiseFence,
+  raiseFencingToken,
 } from "./holders.ts";
-import { findLock, type Holder, LOCK_RETENTION_MS, type Lock, openLock, readLock } from "./lock-state.ts";
+import {
+  findLock,
+  getOrCreateLock,
+  type Holder,
+  LOCK_RETENTION_MS,
+  type Lock,
+  readLockOrEmpty,
+} from "./lock-state.ts";
 import { advanceLockState, leaveQueue } from "./waiter-queue.ts";
 
 // Commands that follow `acquire`. Each may arrive twice or late.
@@ -32,7 +39,7 @@ export function extend(context: CommandContext, { name, ttlMs, minFence, ...clai
   const holder = findOwnLease(lock, claim);
   if (!holder) return 0;
   extendLease(holder, ttlMs, context.now);
-  if (minFence) raiseFence(lock, holder, minFence);
+  if (minFence) raiseFencingToken(lock, holder, minFence);
   else holder.renewedAt = context.now;
   advanceLockState(context, lock);
   return holder.expiresAt - context.now;
@@ -54,11 +61,12 @@ export function release(context: CommandContext, name: string, claim: Claim): bo
 }
 
 /** Undoes an attempt that gave up: releases its lease, dequeues it, and rejects its delayed requests. */
-export function cancel(context: CommandContext, target: Target, claim: Claim): void {
-  if (namesTable(context).get(target.name)?.kind === "latch") return;
+export function cancel(context: CommandContext, lockTarget: Target, claim: Claim): void {
+  if (lockNamesTable(context).get(lockTarget.name)?.kind === "latch") return;
   // Create the lock if needed, to record the cancellation.
-  const existingLock = findLock(context, target.name);
-  const lock = existingLock && existingLock.kind !== "unused" ? existingLock : openLock(context, target);
+  const existingLock = findLock(context, lockTarget.name);
+  const lock =
+    existingLock && existingLock.kind !== "unused" ? existingLock : getOrCreateLock(context, lockTarget);
   const holder = findOwnLease(lock, claim);
   if (holder) endLease(lock, holder, "released", context.now);
   leaveQueue(lock, claim.attempt);
@@ -67,7 +75,7 @@ export function cancel(context: CommandContext, target: Target, claim: Claim): v
   advanceLockState(context, lock);
 }
 
-export interface LeaseConversion {
+export interface LeaseModeChange {
   /** The lease's token before conversion. Converting issues a new token, so a delayed retry has no effect. */
   readonly fence: number;
   readonly mode: LeaseMode;
@@ -79,25 +87,25 @@ export function convert(
   context: CommandContext,
   name: string,
   claim: Claim,
-  conversion: LeaseConversion,
+  modeChange: LeaseModeChange,
 ): ConvertReply {
-  const lock = readLock(context, name);
+  const lock = readLockOrEmpty(context, name);
   expireLeases(lock, context.now);
   const holder = findOwnLease(lock, claim);
   const isKindMismatch = holder && lock.kind !== "readwrite";
   const reply =
     holder && !isKindMismatch
-      ? convertLease(lock, holder, conversion, context.now)
+      ? changeLeaseMode(lock, holder, modeChange, context.now)
       : ({ status: "lost" } as const);
   advanceLockState(context, lock);
   if (isKindMismatch) throw kindMismatchError(name, lock);
   return reply;
 }
 
-function convertLease(
+function changeLeaseMode(
   lock: Lock,
   holder: Holder,
-  { fence, mode, weight }: LeaseConversion,
+  { fence, mode, weight }: LeaseModeChange,
   now: number,
 ): ConvertReply {
   if (holder.fence === fence) {
@@ -105,7 +113,7 @@ function convertLease(
     if (extraWeight > 0 && !hasCapacity(lock, extraWeight, lock.capacity, now)) return { status: "refused" };
     holder.mode = mode;
     holder.weight = weight;
-    raiseFence(lock, holder, nextFence(lock, now));
+    raiseFencingToken(lock, holder, nextFence(lock, now));
   }
   const isConverted = holder.fence > fence && holder.mode === mode;
   if (!isConverted) return { status: "lost" };

@@ -1,7 +1,7 @@
 import type { AttemptTerms, Claim, LockKind, Target } from "../../../core/commands/attempt-types.ts";
 import type { LeaseMode } from "../../../core/types.ts";
 import type { CommandContext } from "../database/database.ts";
-import { kindMismatchError, namesTable } from "../database/lock-names-table.ts";
+import { kindMismatchError, lockNamesTable } from "../database/lock-names-table.ts";
 
 // All lock kinds share one state machine: a lock has a capacity, each holder uses its weight of that capacity, and
 // other callers queue. A mutex has capacity 1, a semaphore's capacity is its permit count, and a writer weighs as much
@@ -76,8 +76,8 @@ export const LOCK_RETENTION_MS = 60_000;
 const MAX_RECENT_OUTCOMES = 16;
 
 export function findLock(context: CommandContext, name: string): Lock | undefined {
-  const record = namesTable(context).get(name);
-  return record?.kind === "latch" ? undefined : (record as Lock | undefined);
+  const lockOrLatch = lockNamesTable(context).get(name);
+  return lockOrLatch?.kind === "latch" ? undefined : (lockOrLatch as Lock | undefined);
 }
 
 /**
@@ -85,10 +85,10 @@ export function findLock(context: CommandContext, name: string): Lock | undefine
  *
  * @throws HoldfastError `kind-mismatch` if the name belongs to a latch.
  */
-export function readLock(context: CommandContext, name: string): Lock {
-  const record = namesTable(context).get(name);
-  if (record?.kind === "latch") throw kindMismatchError(name, record);
-  const lock = (record as Lock | undefined) ?? createUnusedLock(context.now);
+export function readLockOrEmpty(context: CommandContext, name: string): Lock {
+  const lockOrLatch = lockNamesTable(context).get(name);
+  if (lockOrLatch?.kind === "latch") throw kindMismatchError(name, lockOrLatch);
+  const lock = (lockOrLatch as Lock | undefined) ?? createUnusedLock(context.now);
   lock.fence ||= lastFenceIfAheadOfClock(context, name);
   return lock;
 }
@@ -98,11 +98,11 @@ export function readLock(context: CommandContext, name: string): Lock {
  *
  * @throws HoldfastError `kind-mismatch` if the name is in use as a different kind.
  */
-export function openLock(context: CommandContext, { name, kind, capacity }: Target): Lock {
-  const lock = readLock(context, name);
+export function getOrCreateLock(context: CommandContext, { name, kind, capacity }: Target): Lock {
+  const lock = readLockOrEmpty(context, name);
   if (lock.kind === "unused") {
     Object.assign(lock, { kind, capacity });
-    namesTable(context).set(name, lock);
+    lockNamesTable(context).set(name, lock);
     context.database.keepFence(context, name, lock);
   }
   if (lock.kind !== kind) throw kindMismatchError(name, lock);
@@ -145,9 +145,9 @@ function createUnusedLock(now: number): Lock {
   });
 }
 
-export function withComputedExpiry(state: Omit<Lock, "keptUntil">): Lock {
+export function withComputedExpiry(lockFields: Omit<Lock, "keptUntil">): Lock {
   return {
-    ...state,
+    ...lockFields,
     get keptUntil() {
       let lastActiveAt = Math.max(this.usedAt, this.closedUntil);
       for (const { expiresAt, terms } of this.holders)

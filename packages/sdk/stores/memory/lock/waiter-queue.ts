@@ -1,5 +1,5 @@
 import { type CommandContext, hasSubscriber, publish } from "../database/database.ts";
-import { expireLeases, grantLease, hasCapacity, nextFreeTime } from "./holders.ts";
+import { expireLeases, grantLease, hasCapacity, nextAvailableAt } from "./holders.ts";
 import type { Lock, LockRequest, Waiter } from "./lock-state.ts";
 
 // The store has no timers. The next command on a lock removes expired leases and serves the waiters.
@@ -8,15 +8,15 @@ import type { Lock, LockRequest, Waiter } from "./lock-state.ts";
 const SKIPPED_WAITER_TTL_MS = 120_000;
 
 /**
- * Brings a lock up to date. Commands call this before reading a lock and after changing it. `callingWaiter` is the
+ * Brings a lock up to date. Commands call this before reading a lock and after changing it. `requestingWaiter` is the
  * waiter that sent the current request. It learns the outcome from the response, so it isn't notified.
  */
-export function advanceLockState(context: CommandContext, lock: Lock, callingWaiter?: Waiter): void {
+export function advanceLockState(context: CommandContext, lock: Lock, requestingWaiter?: Waiter): void {
   pruneStaleEntries(lock, context.now);
   const expiredHolders = expireLeases(lock, context.now);
-  if (expiredHolders.some((holder) => holder.isReserved)) skipAbsentWaiters(context, lock, callingWaiter);
-  serveWaiters(context, lock, callingWaiter);
-  notifyWatchers(context, lock, callingWaiter);
+  if (expiredHolders.some((holder) => holder.isReserved)) skipAbsentWaiters(context, lock, requestingWaiter);
+  grantToWaiters(context, lock, requestingWaiter);
+  notifyWatchers(context, lock, requestingWaiter);
 }
 
 export function listActiveWaiters(lock: Lock): Waiter[] {
@@ -61,14 +61,14 @@ function pruneStaleEntries(lock: Lock, now: number): void {
   lock.waiters = lock.waiters.filter(
     ({ isSkipped, askedAt }) => !isSkipped || now - askedAt <= SKIPPED_WAITER_TTL_MS,
   );
-  lock.cancelled = new Map([...lock.cancelled].filter(([, rejectsUntil]) => rejectsUntil > now));
+  lock.cancelled = new Map([...lock.cancelled].filter(([, rejectionEndsAt]) => rejectionEndsAt > now));
 }
 
 /** Serves waiters in FIFO order while there's capacity. A waiter that doesn't fit blocks those behind it. */
-function serveWaiters(context: CommandContext, lock: Lock, callingWaiter: Waiter | undefined): void {
+function grantToWaiters(context: CommandContext, lock: Lock, requestingWaiter: Waiter | undefined): void {
   for (const waiter of listActiveWaiters(lock)) {
     const { target, claim, terms } = waiter;
-    if (hasTimedOut(waiter, context.now) && waiter !== callingWaiter) {
+    if (hasTimedOut(waiter, context.now) && waiter !== requestingWaiter) {
       leaveQueue(lock, claim.attempt);
     } else if (target.weight > waiter.capacity) {
       // After a resize, this waiter can never fit. It finds out on its next poll.
@@ -77,12 +77,12 @@ function serveWaiters(context: CommandContext, lock: Lock, callingWaiter: Waiter
     } else if (hasCapacity(lock, target.weight, waiter.capacity, context.now)) {
       // The waiter may be dead, so reserve the lock for only one claim window. The waiter confirms the reservation by
       // sending another `acquire`.
-      const leaseMs = Math.min(terms.ttlMs, terms.claimMs);
+      const reservationTtlMs = Math.min(terms.ttlMs, terms.claimMs);
       leaveQueue(lock, claim.attempt);
-      const holder = grantLease(lock, waiter, leaseMs, context.now);
+      const holder = grantLease(lock, waiter, reservationTtlMs, context.now);
       holder.isReserved = true;
-      if (waiter !== callingWaiter)
-        notifyWaiter(context, waiter, "granted", holder.fence, context.now, leaseMs);
+      if (waiter !== requestingWaiter)
+        notifyWaiter(context, waiter, "granted", holder.fence, context.now, reservationTtlMs);
     } else {
       return;
     }
@@ -93,9 +93,9 @@ function serveWaiters(context: CommandContext, lock: Lock, callingWaiter: Waiter
  * Skips the absent waiters at the front of the queue. Waiters often die together, and each dead one would otherwise
  * block the lock for a full claim window.
  */
-function skipAbsentWaiters(context: CommandContext, lock: Lock, callingWaiter: Waiter | undefined): void {
+function skipAbsentWaiters(context: CommandContext, lock: Lock, requestingWaiter: Waiter | undefined): void {
   for (const waiter of listActiveWaiters(lock)) {
-    if (waiter === callingWaiter) return;
+    if (waiter === requestingWaiter) return;
     if (hasTimedOut(waiter, context.now)) continue;
     if (!isWaiterAbsent(context, waiter)) return;
     waiter.isSkipped = true;
@@ -107,17 +107,17 @@ function skipAbsentWaiters(context: CommandContext, lock: Lock, callingWaiter: W
  * waiter isn't subscribed, it might be dead too. In that case, the first subscribed waiter is also told to poll as a
  * backup, in a message marked `deputy`.
  */
-function notifyWatchers(context: CommandContext, lock: Lock, callingWaiter: Waiter | undefined): void {
+function notifyWatchers(context: CommandContext, lock: Lock, requestingWaiter: Waiter | undefined): void {
   const [firstWaiter, ...laterWaiters] = listActiveWaiters(lock);
-  const pollsAt = nextFreeTime(lock, context.now);
-  if (!firstWaiter || firstWaiter.pollsAt === pollsAt) return;
-  firstWaiter.pollsAt = pollsAt;
-  if (firstWaiter === callingWaiter) return;
-  notifyWaiter(context, firstWaiter, "first", pollsAt - context.now);
+  const nextPollAt = nextAvailableAt(lock, context.now);
+  if (!firstWaiter || firstWaiter.pollsAt === nextPollAt) return;
+  firstWaiter.pollsAt = nextPollAt;
+  if (firstWaiter === requestingWaiter) return;
+  notifyWaiter(context, firstWaiter, "first", nextPollAt - context.now);
   const backupWatcher = isListening(context, firstWaiter)
     ? undefined
     : laterWaiters.find((waiter) => isListening(context, waiter));
-  if (backupWatcher) notifyWaiter(context, backupWatcher, "first", pollsAt - context.now, "deputy");
+  if (backupWatcher) notifyWaiter(context, backupWatcher, "first", nextPollAt - context.now, "deputy");
 }
 
 function notifyWaiter(

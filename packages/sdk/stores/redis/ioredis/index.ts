@@ -2,7 +2,7 @@ import { type Store, type StoreTiming, wrongClient } from "../../../core/store/i
 import type { Connection, SendCommand } from "../store/client-connection.ts";
 import { watchConnectionErrors } from "../store/connection-errors.ts";
 import { SUBSCRIBER_MODE_MESSAGE } from "../store/send-commands.ts";
-import { type Subscriber, type SubscriberEvents, tryServers } from "../store/shared-subscriber.ts";
+import { connectToAnyServer, type Subscriber, type SubscriberEvents } from "../store/shared-subscriber.ts";
 import { tcpStore } from "../store/tcp-store.ts";
 
 /**
@@ -99,7 +99,7 @@ function checkIoredis(client: IoredisClient): IoredisInternals {
 function ioredisConnection(client: IoredisInternals): Connection {
   const isReady = () => client.status === "ready";
   const { connectionError, rejectOnAuthError } = watchConnectionErrors(client, isReady);
-  const send = createSender(client);
+  const sendCommand = createSender(client);
   return {
     maker: "ioredisStore",
     // With Sentinel or a Unix socket, the options contain an unused default host.
@@ -116,11 +116,11 @@ function ioredisConnection(client: IoredisInternals): Connection {
       return undefined;
     },
     connectionError,
-    send: (command, signal) => rejectOnAuthError(send(command, signal)),
+    send: (command, signal) => rejectOnAuthError(sendCommand(command, signal)),
     sendBatch: client.isCluster
       ? "a Cluster may send WAIT and the script on different connections, and resends both after a redirect. Omit acks, or use a Redis client for a single primary."
       : (commands) => rejectOnAuthError(sendBatch(client, commands)),
-    masters: async () => (client.isCluster ? listMasters(client as IoredisCluster) : [send]),
+    masters: async () => (client.isCluster ? listMasters(client as IoredisCluster) : [sendCommand]),
     openSubscriber: (events) => openIoredisSubscriber(client, events),
   };
 }
@@ -191,7 +191,7 @@ async function openIoredisSubscriber(
   { onMessage, onClose }: SubscriberEvents,
 ): Promise<Subscriber> {
   const nodes = client.isCluster ? await listReadyMasters(client as IoredisCluster) : [client as IoredisNode];
-  const connection = await tryServers(nodes, openSubscriberConnection);
+  const connection = await connectToAnyServer(nodes, openSubscriberConnection);
   connection.on("close", onClose);
   connection.on("message", onMessage as never);
   return {

@@ -1,7 +1,7 @@
 import { type Store, type StoreTiming, wrongClient } from "../../../core/store/index.ts";
 import type { Connection, SendBatch, SendCommand } from "../store/client-connection.ts";
 import { watchConnectionErrors } from "../store/connection-errors.ts";
-import { type Subscriber, type SubscriberEvents, tryServers } from "../store/shared-subscriber.ts";
+import { connectToAnyServer, type Subscriber, type SubscriberEvents } from "../store/shared-subscriber.ts";
 import { tcpStore } from "../store/tcp-store.ts";
 
 /**
@@ -99,8 +99,8 @@ function createAdapter(client: NodeRedisClient): ClientAdapter {
     if (hasMethod("nodeClient")) return clusterAdapter(client as NodeRedisCluster);
     if (hasMethod("getMasterNode"))
       return {
-        send: (command, signal) => client.sendCommand(false, command, createCommandOptions(signal)),
-        sendBatch: multipleConnectionsReason("createSentinel"),
+        send: (command, getSignal) => client.sendCommand(false, command, createCommandOptions(getSignal)),
+        sendBatch: batchUnsupportedReason("createSentinel"),
       };
     if (hasMethod("execute"))
       return singleServerAdapter(client, (fn) => (client as NodeRedisPool).execute(fn));
@@ -115,13 +115,14 @@ function createAdapter(client: NodeRedisClient): ClientAdapter {
 function nodeRedisConnection(client: NodeRedisClient, adapter: ClientAdapter): Connection {
   const { send, sendBatch, masters, connect } = adapter;
   const keyPrefix = String((client as { _keyPrefix?: unknown })._keyPrefix ?? "");
-  const socket = (client as { options?: { socket?: { host?: unknown; port?: unknown } } }).options?.socket;
+  const socketOptions = (client as { options?: { socket?: { host?: unknown; port?: unknown } } }).options
+    ?.socket;
   const isReady = () => (client as { isReady?: boolean }).isReady !== false;
   const { connectionError, rejectOnAuthError } = watchConnectionErrors(client, isReady);
   return {
     maker: "nodeRedisStore",
-    host: socket?.host,
-    port: socket?.port,
+    host: socketOptions?.host,
+    port: socketOptions?.port,
     isCluster: masters !== undefined,
     keyPrefix,
     unusableReason: () =>
@@ -129,12 +130,14 @@ function nodeRedisConnection(client: NodeRedisClient, adapter: ClientAdapter): C
         ? undefined
         : "the client is not connected: await client.connect() first, and close it after the last release.",
     connectionError,
-    send: (command, signal) => rejectOnAuthError(send(withKeyPrefix(keyPrefix, command), signal)),
+    send: (command, getSignal) => rejectOnAuthError(send(withKeyPrefix(keyPrefix, command), getSignal)),
     sendBatch:
       typeof sendBatch === "string"
         ? sendBatch
-        : ([script = [], ...otherCommands], signal) =>
-            rejectOnAuthError(sendBatch([withKeyPrefix(keyPrefix, script), ...otherCommands], signal)),
+        : ([scriptCommand = [], ...otherCommands], getSignal) =>
+            rejectOnAuthError(
+              sendBatch([withKeyPrefix(keyPrefix, scriptCommand), ...otherCommands], getSignal),
+            ),
     masters: masters ?? (async () => [send]),
     ...(connect && { openSubscriber: (events) => openNodeRedisSubscriber(connect, events) }),
   };
@@ -144,53 +147,56 @@ function nodeRedisConnection(client: NodeRedisClient, adapter: ClientAdapter): C
  * Overrides the client's command options so that replies keep their types, only the store's timeout applies, and
  * commands that time out while queued aren't sent.
  */
-function createCommandOptions(signal: () => AbortSignal, chainId?: symbol): CommandOptions {
-  return { abortSignal: signal(), typeMapping: {}, timeout: undefined, asap: false, chainId };
+function createCommandOptions(getSignal: () => AbortSignal, chainId?: symbol): CommandOptions {
+  return { abortSignal: getSignal(), typeMapping: {}, timeout: undefined, asap: false, chainId };
 }
 
 function clusterAdapter(cluster: NodeRedisCluster): ClientAdapter {
   const senderForMaster =
     (master: MasterAddress): SendCommand =>
-    async (command, signal) =>
-      (await cluster.nodeClient(master)).sendCommand(command, createCommandOptions(signal));
+    async (command, getSignal) =>
+      (await cluster.nodeClient(master)).sendCommand(command, createCommandOptions(getSignal));
   const formatAddress = ({ host, port }: MasterAddress) => `${host}:${port}`;
   return {
-    send(command, signal) {
+    send(command, getSignal) {
       const [, , keyCount, firstKey] = command;
       if (keyCount !== "0")
-        return cluster.sendCommand(firstKey, false, command, createCommandOptions(signal));
+        return cluster.sendCommand(firstKey, false, command, createCommandOptions(getSignal));
       // A keyless script may write, so don't let the client route it to a read-only replica.
-      return senderForMaster(cluster.masters[0] as MasterAddress)(command, signal);
+      return senderForMaster(cluster.masters[0] as MasterAddress)(command, getSignal);
     },
-    sendBatch: multipleConnectionsReason("createCluster"),
+    sendBatch: batchUnsupportedReason("createCluster"),
     masters: async () =>
       [...cluster.masters]
         .sort((a, b) => (formatAddress(a) < formatAddress(b) ? -1 : 1))
         .map(senderForMaster),
     // Any master works because messages are broadcast to all nodes.
     connect: () =>
-      tryServers(cluster.masters, async (master) =>
+      connectToAnyServer(cluster.masters, async (master) =>
         openSubscriberConnection(await cluster.nodeClient(master)),
       ),
   };
 }
 
 /** Handles a single connection or a pool. `execute` passes a connection to its callback. */
-function singleServerAdapter(client: NodeRedisClient, execute: NodeRedisPool["execute"]): ClientAdapter {
+function singleServerAdapter(
+  client: NodeRedisClient,
+  withConnection: NodeRedisPool["execute"],
+): ClientAdapter {
   return {
-    send: (command, signal) => client.sendCommand(command, createCommandOptions(signal)),
-    sendBatch(commands, signal) {
+    send: (command, getSignal) => client.sendCommand(command, createCommandOptions(getSignal)),
+    sendBatch(commands, getSignal) {
       // Sharing a chain ID prevents the remaining commands from being sent on a new connection if this one drops.
-      const chainOptions = createCommandOptions(signal, Symbol("script and wait"));
-      return execute((node) =>
-        Promise.allSettled(commands.map((command) => node.sendCommand(command, chainOptions))),
+      const batchCommandOptions = createCommandOptions(getSignal, Symbol("script and wait"));
+      return withConnection((node) =>
+        Promise.allSettled(commands.map((command) => node.sendCommand(command, batchCommandOptions))),
       );
     },
-    connect: async () => openSubscriberConnection(await execute((node) => node)),
+    connect: async () => openSubscriberConnection(await withConnection((node) => node)),
   };
 }
 
-function multipleConnectionsReason(factoryName: string): string {
+function batchUnsupportedReason(factoryName: string): string {
   return `a ${factoryName} client may send WAIT and the script on different connections; use createClient with the primary's address.`;
 }
 

@@ -3,15 +3,15 @@ import { HoldfastError } from "../../../core/index.ts";
 import type { OpenSubscriber } from "./shared-subscriber.ts";
 
 /**
- * Sends a command and returns the reply, modifying neither. Call `signal()` to get the signal that aborts waiting for
+ * Sends a command and returns the reply, modifying neither. Call `getSignal()` to get the signal that aborts waiting for
  * the reply.
  */
-export type SendCommand = (command: readonly string[], signal: () => AbortSignal) => Promise<unknown>;
+export type SendCommand = (command: readonly string[], getSignal: () => AbortSignal) => Promise<unknown>;
 
 /** Sends commands back to back on one connection and returns the outcome of each. */
 export type SendBatch = (
   commands: readonly (readonly string[])[],
-  signal: () => AbortSignal,
+  getSignal: () => AbortSignal,
 ) => Promise<readonly PromiseSettledResult<unknown>[]>;
 
 /** The store's common interface to ioredis and node-redis. */

@@ -34,17 +34,17 @@ export function watchConnectionErrors(client: object, isReady: () => boolean): C
   // An app may create a view of its client per request, as with node-redis's `withAbortSignal`. Each view is a new
   // object, but they all share one table of listeners.
   const watcherKey = emitter._events ?? emitter;
-  const watcher = watchersByClient.get(watcherKey) ?? createErrorWatcher(emitter);
-  watchersByClient.set(watcherKey, watcher);
+  const errorWatcher = watchersByClient.get(watcherKey) ?? createErrorWatcher(emitter);
+  watchersByClient.set(watcherKey, errorWatcher);
   return {
-    connectionError: () => (isReady() ? undefined : watcher.latest),
-    rejectOnAuthError: (reply) => (isReady() ? reply : watcher.failFast(reply)),
+    connectionError: () => (isReady() ? undefined : errorWatcher.latest),
+    rejectOnAuthError: (reply) => (isReady() ? reply : errorWatcher.failFast(reply)),
   };
 }
 
 function createErrorWatcher(client: ClientEmitter): ErrorWatcher {
-  const pendingRejectCallbacks = new Set<(reason: unknown) => void>();
-  const watcher: ErrorWatcher = {
+  const pendingRejectCallbacks = new Set<(unwrappedError: unknown) => void>();
+  const errorWatcher: ErrorWatcher = {
     latest: undefined,
     failFast: (reply) =>
       new Promise((resolve, reject) => {
@@ -60,25 +60,26 @@ function createErrorWatcher(client: ClientEmitter): ErrorWatcher {
 
   /** Records only system and TLS errors. Any other error may expose a command's arguments, such as a login password. */
   function recordError(error: unknown): void {
-    const reason = unwrapClusterError(error);
-    if (typeof reason?.code === "string" && !("command" in reason)) watcher.latest = reason;
+    const unwrappedError = unwrapClusterError(error);
+    if (typeof unwrappedError?.code === "string" && !("command" in unwrappedError))
+      errorWatcher.latest = unwrappedError;
   }
 
   function onError(error: unknown): void {
     recordError(error);
-    const reason = unwrapClusterError(error);
-    if (/^(Ready check failed: )?(WRONGPASS|NOAUTH|NOPERM)\b/.test(String(reason?.message)))
-      for (const rejectCommand of pendingRejectCallbacks) rejectCommand(reason);
+    const unwrappedError = unwrapClusterError(error);
+    if (/^(Ready check failed: )?(WRONGPASS|NOAUTH|NOPERM)\b/.test(String(unwrappedError?.message)))
+      for (const rejectCommand of pendingRejectCallbacks) rejectCommand(unwrappedError);
   }
 
-  client.on("ready", () => (watcher.latest = undefined));
+  client.on("ready", () => (errorWatcher.latest = undefined));
   // Unlike an `error` listener, `errorMonitor` doesn't mark errors as handled. Load it at runtime, because importing
   // `node:events` would break bundles for runtimes other than Node.
   const errorMonitorSymbol = (globalThis as NodeGlobals).process?.getBuiltinModule?.(
     "node:events",
   )?.errorMonitor;
   if (errorMonitorSymbol) client.on(errorMonitorSymbol, recordError);
-  return watcher;
+  return errorWatcher;
 }
 
 interface NodeGlobals {

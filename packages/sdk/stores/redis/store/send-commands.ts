@@ -7,18 +7,18 @@ import type { Connection, SendCommand } from "./client-connection.ts";
  * Sends commands through the client. The client may queue a command and send it after the attempt has timed out, but
  * it's safe for a script to run late (see `Store`).
  *
- * @param sendSingle - Sends a single command.
+ * @param sendSingleCommand - Sends a single command.
  */
 export function createTransportSend(
   connection: Connection,
-  sendSingle: SendCommand = connection.send,
+  sendSingleCommand: SendCommand = connection.send,
 ): Transport["send"] {
   const { sendBatch } = connection;
-  return async (commands, signal) => {
+  return async (commands, getSignal) => {
     try {
       if (commands.length === 1 || typeof sendBatch === "string")
-        return [decodeReply(await sendSingle(commands[0] ?? [], signal))];
-      const settledReplies = await sendBatch(commands, signal);
+        return [decodeReply(await sendSingleCommand(commands[0] ?? [], getSignal))];
+      const settledReplies = await sendBatch(commands, getSignal);
       return settledReplies.map((result) =>
         result.status === "rejected"
           ? decodeError(connection, result.reason, commands)

@@ -27,7 +27,7 @@ interface SharedConnection {
 }
 
 /** Shares one connection among a store's subscriptions. It opens with the first and closes after the last. */
-export function shareSubscriber(openSubscriber: OpenSubscriber): Listen {
+export function createSharedSubscriber(openSubscriber: OpenSubscriber): Listen {
   let currentConnection: SharedConnection | undefined;
 
   function openConnection(): SharedConnection {
@@ -84,7 +84,7 @@ export function shareSubscriber(openSubscriber: OpenSubscriber): Listen {
     });
 }
 
-export async function tryServers<Server, T>(
+export async function connectToAnyServer<Server, T>(
   servers: readonly Server[],
   connectTo: (server: Server) => Promise<T>,
 ): Promise<T> {

@@ -14,7 +14,7 @@ import {
   slotOf,
 } from "./client-connection.ts";
 import { createTransportSend, unusableClientError } from "./send-commands.ts";
-import { shareSubscriber } from "./shared-subscriber.ts";
+import { createSharedSubscriber } from "./shared-subscriber.ts";
 
 /** Only Upstash supports key locking. Trying it on any other server would make every new client's first script fail. */
 function isUpstash({ host }: Connection): boolean {
@@ -39,23 +39,30 @@ export function tcpStore(connection: Connection, options: StoreTiming): Store {
         if (reason !== undefined) throw unusableClientError(connection, reason);
       },
       send: createTransportSend(connection),
-      listen: openSubscriber && shareSubscriber(openSubscriber),
+      listen: openSubscriber && createSharedSubscriber(openSubscriber),
       traits: { joined: true, refusesKeyLocking: !isUpstash(connection) },
       scan: (sendCommand) => ({
         // The cursor format is "master.cursor" because cluster masters are scanned sequentially.
         async scan(cursor, pattern, count, options = {}) {
           const { keyPrefix } = connection;
-          const [cursorHead = "0", cursorTail] = cursor.split(".");
-          const masterIndex = cursorTail === undefined ? 0 : Number(cursorHead);
+          const [cursorFirstPart = "0", cursorSecondPart] = cursor.split(".");
+          const masterIndex = cursorSecondPart === undefined ? 0 : Number(cursorFirstPart);
           let isLastMaster = false;
-          const sendToMaster: SendCommand = async (command, signal) => {
+          const sendToMaster: SendCommand = async (command, getSignal) => {
             const masters = await connection.masters();
             if (masters.length === 0) throw new Error("the client is still connecting");
             isLastMaster = masterIndex + 1 >= masters.length;
-            return masters[masterIndex]?.(command, signal) ?? ["0", []];
+            return masters[masterIndex]?.(command, getSignal) ?? ["0", []];
           };
           const matchPattern = keyPrefix.replace(/[*?[\]\\]/g, "\\$&") + pattern;
-          const command = ["SCAN", cursorTail ?? cursorHead, "MATCH", matchPattern, "COUNT", String(count)];
+          const command = [
+            "SCAN",
+            cursorSecondPart ?? cursorFirstPart,
+            "MATCH",
+            matchPattern,
+            "COUNT",
+            String(count),
+          ];
           const reply = await sendCommand(command, options, createTransportSend(connection, sendToMaster));
           if ("error" in reply) throw serverError("list", reply.error, [matchPattern]);
           const [nextNodeCursor, keys] = reply.result as readonly [string, readonly string[]];

@@ -122,10 +122,10 @@ function proxySignInError(): ApiError {
  */
 const UNSAFE_PATH_SEGMENT = /(?:^|\/)\.{0,2}(?:\/|$)/;
 
-export function buildPath(kind: "locks" | "jobs", name: string): string {
+export function buildResourcePath(resourceType: "locks" | "jobs", name: string): string {
   const encodedName = encodeURIComponent(name);
-  if (!UNSAFE_PATH_SEGMENT.test(name)) return `/v1/${kind}/${encodedName}`;
-  return `/v1/${kind}/-?${kind === "jobs" ? "job" : "name"}=${encodedName}`;
+  if (!UNSAFE_PATH_SEGMENT.test(name)) return `/v1/${resourceType}/${encodedName}`;
+  return `/v1/${resourceType}/-?${resourceType === "jobs" ? "job" : "name"}=${encodedName}`;
 }
 
 async function readJson<T>(response: Response): Promise<T> {
@@ -159,12 +159,15 @@ function withTimeout(signal?: AbortSignal): AbortSignal {
 async function toApiError(response: Response): Promise<ApiError> {
   const retryAfterSeconds = Number(response.headers.get("retry-after") ?? Number.NaN);
   const retryAfterMs = Number.isFinite(retryAfterSeconds) ? retryAfterSeconds * 1000 : undefined;
-  const problem = (await response.json().catch(() => null)) as Partial<ProblemBody> | null;
-  const problemText = problem?.detail ?? problem?.title ?? `The service returned HTTP ${response.status}.`;
-  const fieldErrorsText = (problem?.errors ?? []).map(({ field, detail }) => ` ${field} ${detail}.`).join("");
+  const problemBody = (await response.json().catch(() => null)) as Partial<ProblemBody> | null;
+  const problemText =
+    problemBody?.detail ?? problemBody?.title ?? `The service returned HTTP ${response.status}.`;
+  const fieldErrorsText = (problemBody?.errors ?? [])
+    .map(({ field, detail }) => ` ${field} ${detail}.`)
+    .join("");
   return new ApiError(
     response.status,
-    problem?.code ?? "unknown",
+    problemBody?.code ?? "unknown",
     `${problemText}${fieldErrorsText}`,
     retryAfterMs,
   );

@@ -2,7 +2,7 @@ import { type Signal, signal } from "@preact/signals";
 
 /** Holds and leases are timed by the service's clock, because the local clock may be off by minutes. */
 
-const TICK_MS = 1000;
+const CLOCK_UPDATE_INTERVAL_MS = 1000;
 
 let clockOffsetMs = 0;
 let bestRoundTripMs = Number.POSITIVE_INFINITY;
@@ -37,7 +37,7 @@ export function syncClock(
 
 setInterval(() => {
   if (!document.hidden) now.value = serviceNow();
-}, TICK_MS);
+}, CLOCK_UPDATE_INTERVAL_MS);
 document.addEventListener("visibilitychange", () => {
   if (!document.hidden) now.value = serviceNow();
 });

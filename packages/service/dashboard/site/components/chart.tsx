@@ -1,24 +1,24 @@
 import type { ComponentChildren } from "preact";
 import { formatTime } from "./formatters.ts";
 
-const SECOND = 1000;
-const MINUTE = 60 * SECOND;
-const HOUR = 60 * MINUTE;
-const DAY = 24 * HOUR;
+const SECOND_MS = 1000;
+const MINUTE_MS = 60 * SECOND_MS;
+const HOUR_MS = 60 * MINUTE_MS;
+const DAY_MS = 24 * HOUR_MS;
 /** Tick intervals: common durations that are also round numbers. */
 const TICK_STEPS_MS = [
   ...[1, 2, 5, 10, 20, 50, 100, 200, 500],
-  ...[1, 2, 5, 10, 15, 30].map((count) => count * SECOND),
-  ...[1, 2, 5, 10, 15, 30].map((count) => count * MINUTE),
-  ...[1, 2, 4, 6, 12].map((count) => count * HOUR),
-  ...[1, 2, 7, 14, 30, 90, 365].map((count) => count * DAY),
+  ...[1, 2, 5, 10, 15, 30].map((count) => count * SECOND_MS),
+  ...[1, 2, 5, 10, 15, 30].map((count) => count * MINUTE_MS),
+  ...[1, 2, 4, 6, 12].map((count) => count * HOUR_MS),
+  ...[1, 2, 7, 14, 30, 90, 365].map((count) => count * DAY_MS),
 ];
 
 const MAX_TICK_INTERVALS = 6;
 
 function computeTicks(rangeStart: number, rangeEnd: number): number[] {
   const tickStep =
-    TICK_STEPS_MS.find((candidate) => (rangeEnd - rangeStart) / candidate <= MAX_TICK_INTERVALS) ??
+    TICK_STEPS_MS.find((candidateStep) => (rangeEnd - rangeStart) / candidateStep <= MAX_TICK_INTERVALS) ??
     rangeEnd - rangeStart;
   const firstTickIndex = Math.ceil(rangeStart / tickStep);
   return Array.from(
@@ -39,25 +39,29 @@ interface ChartProps {
 }
 
 export function Chart({ label, from, to, yAxis, children }: ChartProps) {
-  const timeZoneOffsetMs = new Date(to).getTimezoneOffset() * MINUTE;
+  const timeZoneOffsetMs = new Date(to).getTimezoneOffset() * MINUTE_MS;
   return (
     <div
       class={yAxis ? "chart high" : "chart"}
       {...(label === undefined ? { "aria-hidden": true } : { role: "img", "aria-label": label })}
     >
       {yAxis &&
-        computeTicks(0, yAxis.max).map((value) => (
-          <div class="value" style={{ bottom: `${(100 * value) / yAxis.max}%` }} key={`value ${value}`}>
-            <span>{yAxis.format(value)}</span>
+        computeTicks(0, yAxis.max).map((tickValue) => (
+          <div
+            class="value"
+            style={{ bottom: `${(100 * tickValue) / yAxis.max}%` }}
+            key={`value ${tickValue}`}
+          >
+            <span>{yAxis.format(tickValue)}</span>
           </div>
         ))}
-      {computeTicks(from - timeZoneOffsetMs, to - timeZoneOffsetMs).map((localTime) => (
+      {computeTicks(from - timeZoneOffsetMs, to - timeZoneOffsetMs).map((localTickTime) => (
         <div
           class="tick"
-          style={{ "--x": (localTime + timeZoneOffsetMs - from) / (to - from) }}
-          key={`time ${localTime}`}
+          style={{ "--x": (localTickTime + timeZoneOffsetMs - from) / (to - from) }}
+          key={`time ${localTickTime}`}
         >
-          <span>{formatTime(localTime + timeZoneOffsetMs)}</span>
+          <span>{formatTime(localTickTime + timeZoneOffsetMs)}</span>
         </div>
       ))}
       {children}

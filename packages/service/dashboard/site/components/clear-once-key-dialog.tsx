@@ -5,7 +5,7 @@ import type { Session } from "../state/session.ts";
 import { FormDialog } from "./form-dialog.tsx";
 import { SafeText } from "./untrusted-text.tsx";
 
-interface ForgetDialogProps {
+interface ClearOnceKeyDialogProps {
   readonly session: Session;
   readonly report: ExplainedKey;
   readonly onClose: () => void;
@@ -13,10 +13,15 @@ interface ForgetDialogProps {
 }
 
 /** Clears only the displayed attempt, so if the key runs again while the user types, the new result isn't cleared. */
-export function ForgetDialog({ session, report: { key, fence }, onClose, onResult }: ForgetDialogProps) {
+export function ClearOnceKeyDialog({
+  session,
+  report: { key, fence },
+  onClose,
+  onResult,
+}: ClearOnceKeyDialogProps) {
   // A stable ID makes it safe to retry after a lost response.
   const requestId = useMemo(() => randomToken(systemClock), []);
-  const forgetKey = async (form: FormData) => {
+  const clearOnceKey = async (form: FormData) => {
     const reason = String(form.get("reason")).trim();
     const { state } = await session.api.send<{ state: ForgetResult }>("POST", "/v1/once/forget", {
       once: key,
@@ -27,7 +32,7 @@ export function ForgetDialog({ session, report: { key, fence }, onClose, onResul
     onResult(state);
   };
   return (
-    <FormDialog title="Clear this key?" submitLabel="Clear key" danger send={forgetKey} onClose={onClose}>
+    <FormDialog title="Clear this key?" submitLabel="Clear key" danger send={clearOnceKey} onClose={onClose}>
       <p class="dialog-name">
         <SafeText value={key} title={false} />
       </p>

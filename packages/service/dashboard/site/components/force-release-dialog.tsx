@@ -1,6 +1,6 @@
 import { useRef } from "preact/hooks";
 import type { BreakAnswer, InspectionBody } from "../../../protocol/index.ts";
-import { buildPath } from "../api/client.ts";
+import { buildResourcePath } from "../api/client.ts";
 import { now } from "../api/server-clock.ts";
 import type { Session } from "../state/session.ts";
 import { FormDialog } from "./form-dialog.tsx";
@@ -26,15 +26,19 @@ export function ForceReleaseDialog({ session, lock, holder, onClose, onReleased 
     const reason = String(form.get("reason")).trim();
     let releasedCount = 0;
     for (const { hash } of selectedLeases) {
-      const { broken } = await session.api.send<BreakAnswer>("DELETE", buildPath("locks", lock.name), {
-        // If the response is lost, a retry sends the same ID, so the service still reports the lease as revoked.
-        attemptId: `break:${hash}`,
-        holder: hash,
-        ...(reason !== "" && { reason }),
-      });
+      const { broken } = await session.api.send<BreakAnswer>(
+        "DELETE",
+        buildResourcePath("locks", lock.name),
+        {
+          // If the response is lost, a retry sends the same ID, so the service still reports the lease as revoked.
+          attemptId: `break:${hash}`,
+          holder: hash,
+          ...(reason !== "" && { reason }),
+        },
+      );
       if (broken) releasedCount += 1;
     }
-    onReleased(describeResult(releasedCount, selectedLeases.length, holder === undefined));
+    onReleased(describeReleaseResult(releasedCount, selectedLeases.length, holder === undefined));
   };
   return (
     <FormDialog
@@ -83,7 +87,7 @@ export function ForceReleaseDialog({ session, lock, holder, onClose, onReleased 
   );
 }
 
-function describeResult(releasedCount: number, selectedCount: number, isWholeLock: boolean): string {
+function describeReleaseResult(releasedCount: number, selectedCount: number, isWholeLock: boolean): string {
   if (releasedCount === 0)
     return `Nothing was released because ${selectedCount === 1 ? "the selected lease" : "the selected leases"} had already ended. Any new holder keeps the lock.`;
   if (releasedCount < selectedCount)

@@ -4,23 +4,23 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import { ApiError } from "../api/client.ts";
 
 /** `errorMessage` is the error message if submission failed. */
-export function useFormSubmit(send: (form: FormData) => Promise<void>) {
+export function useFormSubmit(submitForm: (form: FormData) => Promise<void>) {
   const errorMessage = useSignal("");
-  const busy = useSignal(false);
+  const isSubmitting = useSignal(false);
   const submit = async (event: SubmitEvent) => {
     event.preventDefault();
-    busy.value = true;
+    isSubmitting.value = true;
     errorMessage.value = "";
     try {
-      await send(new FormData(event.currentTarget as HTMLFormElement));
+      await submitForm(new FormData(event.currentTarget as HTMLFormElement));
     } catch (error) {
       if (!(error instanceof ApiError)) throw error;
       errorMessage.value = error.message;
     } finally {
-      busy.value = false;
+      isSubmitting.value = false;
     }
   };
-  return { errorMessage: errorMessage.value, busy: busy.value, submit };
+  return { errorMessage: errorMessage.value, busy: isSubmitting.value, submit };
 }
 
 interface FormDialogProps {

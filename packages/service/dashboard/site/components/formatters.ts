@@ -10,15 +10,15 @@ export const dateTimeFormat: Intl.DateTimeFormat = new Intl.DateTimeFormat("en-G
 
 export const TIME_ZONE: string = new Intl.DateTimeFormat().resolvedOptions().timeZone;
 
-export function formatCount(value: number): string {
-  return integerFormat.format(value);
+export function formatCount(count: number): string {
+  return integerFormat.format(count);
 }
 
 /** Formats a duration. Examples: 850 ms, 4.2 s, 38 s, 4 min, 4 min 03 s, 2 h 05 min, 3 d 4 h. */
-export function formatDuration(ms: number): string {
-  if (ms < 1000) return `${Math.max(0, Math.round(ms))} ms`;
-  if (ms < 10_000) return `${Math.floor(ms / 100) / 10} s`;
-  const seconds = Math.floor(ms / 1000);
+export function formatDuration(durationMs: number): string {
+  if (durationMs < 1000) return `${Math.max(0, Math.round(durationMs))} ms`;
+  if (durationMs < 10_000) return `${Math.floor(durationMs / 100) / 10} s`;
+  const seconds = Math.floor(durationMs / 1000);
   if (seconds < 60) return `${seconds} s`;
   const minutes = Math.floor(seconds / 60);
   if (minutes < 60) return `${minutes} min${formatRemainder(padTwoDigits(seconds % 60), "s")}`;
@@ -28,13 +28,13 @@ export function formatDuration(ms: number): string {
 }
 
 /** Rounds down to whole seconds, for timers that count up. */
-export function formatAge(ms: number): string {
-  return ms < 1000 ? "0 s" : formatDuration(Math.floor(ms / 1000) * 1000);
+export function formatAge(durationMs: number): string {
+  return durationMs < 1000 ? "0 s" : formatDuration(Math.floor(durationMs / 1000) * 1000);
 }
 
 /** Like `formatAge`, for countdowns. */
-export function formatTimeLeft(ms: number): string {
-  return ms <= 0 ? "expiring" : formatAge(Math.ceil(ms / 1000) * 1000);
+export function formatTimeLeft(durationMs: number): string {
+  return durationMs <= 0 ? "expiring" : formatAge(Math.ceil(durationMs / 1000) * 1000);
 }
 
 export function formatPercent(ratio: number): string {
@@ -56,8 +56,8 @@ export function pluralize(count: number, singular: string, pluralForm = `${singu
   return `${formatCount(count)} ${count === 1 ? singular : pluralForm}`;
 }
 
-function formatRemainder(value: string, unit: string): string {
-  return Number(value) === 0 ? "" : ` ${value} ${unit}`;
+function formatRemainder(amount: string, unit: string): string {
+  return Number(amount) === 0 ? "" : ` ${amount} ${unit}`;
 }
 
 function padTwoDigits(value: number): string {
@@ -84,15 +84,15 @@ const INVISIBLE_CHARACTER = new RegExp(
  * Splits a string at invisible characters. The parts at even indexes are ordinary text. Each part at an odd index is
  * the code point of one invisible character.
  */
-export function splitAtInvisible(value: string): string[] {
-  return value
+export function splitAtInvisible(text: string): string[] {
+  return text
     .split(INVISIBLE_CHARACTER)
     .map((part, index) => (index % 2 === 0 ? part : formatCodePoint(part)));
 }
 
 /** Like `splitAtInvisible`, for plain-text contexts such as titles. */
-export function escapeInvisible(value: string): string {
-  return splitAtInvisible(value)
+export function escapeInvisible(text: string): string {
+  return splitAtInvisible(text)
     .map((part, index) => (index % 2 === 0 ? part : `\u2039${part}\u203a`))
     .join("");
 }

@@ -3,7 +3,7 @@ import { now } from "../api/server-clock.ts";
 import { useQuery } from "../state/poller.ts";
 import { linkTo } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
-import { buildSpans, type Span, spanStartTime } from "../state/timeline-spans.ts";
+import { type AttemptSpan, buildSpans, spanStartTime } from "../state/timeline-spans.ts";
 import { formatDuration } from "./formatters.ts";
 import { AbsoluteTime } from "./time-and-lock-labels.tsx";
 import { EmptyState, ErrorNotice, Table } from "./ui-primitives.tsx";
@@ -13,8 +13,13 @@ const POLL_OPTIONS = { pollIntervalMs: 30_000, minIntervalMs: 2000 };
 const MAX_EVENTS = 500;
 
 export function HolderHistory({ session, holder }: { session: Session; holder: string }) {
-  const history = useQuery<HistoryBody>(session, "/v1/history", { holder, limit: MAX_EVENTS }, POLL_OPTIONS);
-  const eventsByLockName = Map.groupBy(history.data.value?.events ?? [], ({ name }) => name);
+  const historyQuery = useQuery<HistoryBody>(
+    session,
+    "/v1/history",
+    { holder, limit: MAX_EVENTS },
+    POLL_OPTIONS,
+  );
+  const eventsByLockName = Map.groupBy(historyQuery.data.value?.events ?? [], ({ name }) => name);
   const holdSpans = [...eventsByLockName].flatMap(([name, events]) =>
     buildSpans(events, null).flatMap((span) => (span.heldFrom === undefined ? [] : [{ name, span }])),
   );
@@ -24,13 +29,13 @@ export function HolderHistory({ session, holder }: { session: Session; holder: s
       <h2 id="held-by">
         Locks that <SafeText value={holder} title={false} /> has held
       </h2>
-      <ErrorNotice error={history.error.value} />
+      <ErrorNotice error={historyQuery.error.value} />
       {holdSpans.length === 0 ? (
-        history.data.value !== null && <EmptyState title="No locks found in the available history." />
+        historyQuery.data.value !== null && <EmptyState title="No locks found in the available history." />
       ) : (
         <Table class="events" columns={["Acquired", "Lock", ["Held", "number"], "Outcome"]}>
           {holdSpans.map(({ name, span }) => (
-            <HoldRow name={name} span={span} key={`${name} ${span.hash}`} />
+            <LockHoldRow name={name} span={span} key={`${name} ${span.hash}`} />
           ))}
         </Table>
       )}
@@ -38,7 +43,7 @@ export function HolderHistory({ session, holder }: { session: Session; holder: s
   );
 }
 
-function HoldRow({ name, span }: { name: string; span: Span }) {
+function LockHoldRow({ name, span }: { name: string; span: AttemptSpan }) {
   const { heldFrom = 0, endedAt, ending } = span;
   return (
     <tr>

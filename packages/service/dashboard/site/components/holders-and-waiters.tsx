@@ -20,7 +20,7 @@ interface HolderListProps {
 }
 
 export function HolderList({ holders, onRelease }: HolderListProps) {
-  const { shown, showMoreButton } = useFirstRows(holders);
+  const { shown, showMoreButton } = useInitialRows(holders);
   return (
     <>
       <ul class="people">
@@ -55,7 +55,7 @@ export function HolderList({ holders, onRelease }: HolderListProps) {
 
 export function WaiterList({ waiters, waiting }: { waiters: readonly Waiter[]; waiting: number }) {
   const listRef = useAnimatedList<HTMLOListElement>();
-  const { shown, showMoreButton } = useFirstRows([
+  const { shown, showMoreButton } = useInitialRows([
     ...waiters.filter(({ gone }) => !gone),
     ...waiters.filter(({ gone }) => gone),
   ]);
@@ -89,7 +89,7 @@ export function WaiterList({ waiters, waiting }: { waiters: readonly Waiter[]; w
   );
 }
 
-function useFirstRows<T>(rows: readonly T[]) {
+function useInitialRows<T>(rows: readonly T[]) {
   return useCollapsedRows(
     rows,
     INITIAL_ROWS,
@@ -118,7 +118,7 @@ function ExtraMetadata({ metadata }: { metadata?: unknown }) {
   return <MetadataLine value={metadata} />;
 }
 
-const ANIMATION_MS = 350;
+const ANIMATION_DURATION_MS = 350;
 
 function useAnimatedList<E extends HTMLElement>(): RefObject<E | null> {
   const listRef = useRef<E>(null);
@@ -134,7 +134,7 @@ function useAnimatedList<E extends HTMLElement>(): RefObject<E | null> {
       const deltaY = (previousPositions.get(child.dataset.key) ?? top) - top;
       if (deltaY !== 0 && !prefersReducedMotion)
         child.animate([{ transform: `translateY(${deltaY}px)` }, { transform: "none" }], {
-          duration: ANIMATION_MS,
+          duration: ANIMATION_DURATION_MS,
           easing: "cubic-bezier(.2,.8,.2,1)",
         });
     }

@@ -58,17 +58,17 @@ function JobTableRow({ row }: { row: JobRow }) {
   );
 }
 
-type Job = Pick<JobRow, "overdue" | "lastSucceededAt" | "runs">;
+type JobStatusFields = Pick<JobRow, "overdue" | "lastSucceededAt" | "runs">;
 
 /** If the job is overdue and its latest run didn't fail, shows `missed`, because an old success would be misleading. */
-export function LatestRun({ job }: { job: Job }) {
+export function LatestRun({ job }: { job: JobStatusFields }) {
   const latestRun = findLatestRun(job.runs);
-  const state = stateOfJob(job);
-  if (state === null || latestRun === undefined) return null;
-  if (state === "missed") return <StatusLabel mark={RUN_ICONS[state]} text={state} />;
+  const jobState = stateOfJob(job);
+  if (jobState === null || latestRun === undefined) return null;
+  if (jobState === "missed") return <StatusLabel mark={RUN_ICONS[jobState]} text={jobState} />;
   return (
     <>
-      <StatusLabel mark={RUN_ICONS[state]} text={state} />{" "}
+      <StatusLabel mark={RUN_ICONS[jobState]} text={jobState} />{" "}
       <span class="muted small">
         {latestRun.state === "running" ? (
           `for ${formatElapsed(latestRun.startedAt)}`
@@ -80,7 +80,7 @@ export function LatestRun({ job }: { job: Job }) {
   );
 }
 
-export function Problem({ job }: { job: Job }) {
+export function Problem({ job }: { job: JobStatusFields }) {
   const problemText = describeProblem(job, formatElapsed);
   if (problemText === undefined) return null;
   return (
@@ -107,12 +107,12 @@ export function ScheduleText({ schedule, timeZone }: Pick<JobRow, "schedule" | "
 }
 
 /** Oldest first. */
-function RecentDeliveries({ job }: { job: Job }) {
-  const states = job.runs.map(({ state }) => state);
-  if (stateOfJob(job) === "missed") states.unshift("missed");
+function RecentDeliveries({ job }: { job: JobStatusFields }) {
+  const runStates = job.runs.map(({ state }) => state);
+  if (stateOfJob(job) === "missed") runStates.unshift("missed");
   return (
-    <span class="deliveries" role="img" aria-label={states.toReversed().join(", ")}>
-      {states.toReversed().map((state, index) => (
+    <span class="deliveries" role="img" aria-label={runStates.toReversed().join(", ")}>
+      {runStates.toReversed().map((state, index) => (
         <StatusIcon of={RUN_ICONS[state]} key={index} />
       ))}
     </span>

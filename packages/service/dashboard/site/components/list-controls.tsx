@@ -44,12 +44,12 @@ interface SearchFieldProps {
 export function SearchField({ choice: paramName, label, maxLength, placeholder }: SearchFieldProps) {
   const paramValue = viewParams.value[paramName] ?? "";
   const inputValue = useSignal(paramValue);
-  const committedValue = useRef(paramValue);
-  if (committedValue.current !== paramValue) inputValue.value = committedValue.current = paramValue;
+  const committedValueRef = useRef(paramValue);
+  if (committedValueRef.current !== paramValue) inputValue.value = committedValueRef.current = paramValue;
   useEffect(() => {
-    if (inputValue.value === committedValue.current) return;
+    if (inputValue.value === committedValueRef.current) return;
     const timer = setTimeout(() => {
-      committedValue.current = inputValue.value;
+      committedValueRef.current = inputValue.value;
       setViewParams({ [paramName]: inputValue.value });
     }, DEBOUNCE_MS);
     return () => clearTimeout(timer);
@@ -82,21 +82,21 @@ interface Pagination {
 
 /** @param listKey - Identifies the list, for example by its filter. Changing it resets to the first page. */
 export function usePagination(listKey: string): Pagination {
-  const cursors = useSignal<readonly (string | undefined)[]>([undefined]);
+  const pageCursors = useSignal<readonly (string | undefined)[]>([undefined]);
   const currentListKey = useRef(listKey);
   if (currentListKey.current !== listKey) {
     currentListKey.current = listKey;
-    cursors.value = [undefined];
+    pageCursors.value = [undefined];
   }
   const setCursors = (nextCursors: readonly (string | undefined)[]) => {
-    cursors.value = nextCursors;
+    pageCursors.value = nextCursors;
     document.getElementById("title")?.focus();
   };
   return {
-    from: cursors.value.at(-1),
-    before: cursors.value.length - 1,
-    goToNextPage: (cursor) => setCursors([...cursors.value, cursor]),
-    goToPreviousPage: () => setCursors(cursors.value.slice(0, -1)),
+    from: pageCursors.value.at(-1),
+    before: pageCursors.value.length - 1,
+    goToNextPage: (cursor) => setCursors([...pageCursors.value, cursor]),
+    goToPreviousPage: () => setCursors(pageCursors.value.slice(0, -1)),
   };
 }
 

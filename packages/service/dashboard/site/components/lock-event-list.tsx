@@ -1,7 +1,7 @@
 import { useSignal } from "@preact/signals";
 import type { LockEventBody } from "../../../protocol/index.ts";
 import type { ApiError } from "../api/client.ts";
-import { describeEventCounts, type EventRow, groupEventRows } from "../state/timeline-spans.ts";
+import { describeEventCounts, type EventGroupRow, groupEventRows } from "../state/timeline-spans.ts";
 import { formatDuration } from "./formatters.ts";
 import { AbsoluteTime, FencingToken } from "./time-and-lock-labels.tsx";
 import { EmptyState, ErrorNotice, Table, useCollapsedRows } from "./ui-primitives.tsx";
@@ -53,7 +53,7 @@ export function EventList({ events, error }: EventListProps) {
   );
 }
 
-function EventGroup({ row }: { row: EventRow }) {
+function EventGroup({ row }: { row: EventGroupRow }) {
   const isExpanded = useSignal(false);
   if (row.length === 1 || isExpanded.value)
     return (

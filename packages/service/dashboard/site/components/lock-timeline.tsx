@@ -1,13 +1,13 @@
 import type { InspectionBody, LockEventBody } from "../../../protocol/index.ts";
 import { now } from "../api/server-clock.ts";
 import { setViewParams, viewParams } from "../state/route.ts";
-import { buildLanes, buildSpans, type Span, spanStartTime } from "../state/timeline-spans.ts";
+import { type AttemptSpan, assignSpansToLanes, buildSpans, spanStartTime } from "../state/timeline-spans.ts";
 import { Chart } from "./chart.tsx";
 import { escapeInvisible, formatDuration, formatTime, pluralize } from "./formatters.ts";
 import { ToggleGroup } from "./list-controls.tsx";
 import { Legend, StatusIcon } from "./status-icons.tsx";
 
-const MAX_LANES = 10;
+const MAX_HOLD_LANES = 10;
 /** The chart shows only a few waiters, because their bars look alike and the queue below already lists them. */
 const MAX_WAIT_LANES = 3;
 
@@ -43,13 +43,13 @@ export function Timeline({ events, inspection }: TimelineProps) {
   const holdSpans = spans.filter(({ heldFrom }) => heldFrom !== undefined);
   const firstVisibleSpan = holdSpans.at(-DEFAULT_VISIBLE_HOLDS) ?? holdSpans[0] ?? spans[0];
   const earliestStart = firstVisibleSpan === undefined ? now.value : spanStartTime(firstVisibleSpan);
-  const defaultMinutes =
+  const defaultRangeMinutes =
     TIME_RANGES.find(
       ([, rangeMinutes]) => now.value - earliestStart < rangeMinutes * MINUTE_MS * 0.95,
     )?.[1] ?? 10_080;
-  const minutes =
+  const shownMinutes =
     TIME_RANGES.find(([, rangeMinutes]) => String(rangeMinutes) === viewParams.value.minutes)?.[1] ??
-    defaultMinutes;
+    defaultRangeMinutes;
   return (
     <section class="card" aria-labelledby="timeline">
       <div class="card-head">
@@ -57,11 +57,11 @@ export function Timeline({ events, inspection }: TimelineProps) {
         <ToggleGroup
           label="Time range"
           options={TIME_RANGES}
-          value={minutes}
+          value={shownMinutes}
           onChoose={(selectedMinutes) => setViewParams({ minutes: String(selectedMinutes) })}
         />
       </div>
-      <SpanChart spans={spans} windowMs={minutes * MINUTE_MS} />
+      <SpanChart spans={spans} windowMs={shownMinutes * MINUTE_MS} />
       <Legend
         of={[
           ["waiting", ["bar", "waiting"]],
@@ -77,16 +77,16 @@ export function Timeline({ events, inspection }: TimelineProps) {
 }
 
 /** A chart of waits and holds and how they ended. The event list has the same data as text. */
-function SpanChart({ spans, windowMs }: { spans: readonly Span[]; windowMs: number }) {
+function SpanChart({ spans, windowMs }: { spans: readonly AttemptSpan[]; windowMs: number }) {
   const windowEnd = now.value;
   const windowStart = windowEnd - windowMs;
   const visibleSpans = spans.filter(({ endedAt = windowEnd }) => endedAt >= windowStart);
-  const holdLanes = buildLanes(visibleSpans.filter(isHold), windowEnd);
-  const waitLanes = buildLanes(
-    visibleSpans.filter((span) => !isHold(span)),
+  const holdLanes = assignSpansToLanes(visibleSpans.filter(isHoldSpan), windowEnd);
+  const waitLanes = assignSpansToLanes(
+    visibleSpans.filter((span) => !isHoldSpan(span)),
     windowEnd,
   );
-  const shownLanes = [...holdLanes.slice(0, MAX_LANES), ...waitLanes.slice(0, MAX_WAIT_LANES)];
+  const shownLanes = [...holdLanes.slice(0, MAX_HOLD_LANES), ...waitLanes.slice(0, MAX_WAIT_LANES)];
   const hiddenLaneCount = holdLanes.length + waitLanes.length - shownLanes.length;
   return (
     <>
@@ -107,14 +107,14 @@ function SpanChart({ spans, windowMs }: { spans: readonly Span[]; windowMs: numb
       {hiddenLaneCount > 0 && (
         <p class="muted small">
           {pluralize(hiddenLaneCount, "more row")} of{" "}
-          {holdLanes.length > MAX_LANES ? "holds and waits" : "waits"} not shown.
+          {holdLanes.length > MAX_HOLD_LANES ? "holds and waits" : "waits"} not shown.
         </p>
       )}
     </>
   );
 }
 
-function SpanBar({ span, from, at }: { span: Span; from: number; at: number }) {
+function SpanBar({ span, from, at }: { span: AttemptSpan; from: number; at: number }) {
   const { waitedFrom, heldFrom, endedAt = at, mode, ending = "released" } = span;
   const icon = OUTCOME_ICONS[ending];
   const renderSegment = (className: string, segmentStart: number, segmentEnd: number) => {
@@ -134,12 +134,12 @@ function SpanBar({ span, from, at }: { span: Span; from: number; at: number }) {
   );
 }
 
-function isHold({ heldFrom }: Span): boolean {
+function isHoldSpan({ heldFrom }: AttemptSpan): boolean {
   return heldFrom !== undefined;
 }
 
-function summarizeSpans(spans: readonly Span[]): string {
-  const holdCount = spans.filter(isHold).length;
+function summarizeSpans(spans: readonly AttemptSpan[]): string {
+  const holdCount = spans.filter(isHoldSpan).length;
   const waitCount = spans.filter(({ waitedFrom }) => waitedFrom !== undefined).length;
   const lossCount = spans.filter(
     ({ ending }) => ending === "lost" || ending === "expired" || ending === "broken",
@@ -147,11 +147,11 @@ function summarizeSpans(spans: readonly Span[]): string {
   return `Timeline: ${holdCount} held, ${waitCount} waited, ${lossCount} lost. See the Events table for details.`;
 }
 
-function describeSpan(span: Span, currentTime: number): string {
-  const waitEnd = span.heldFrom ?? span.endedAt ?? currentTime;
+function describeSpan(span: AttemptSpan, currentTime: number): string {
+  const waitEndedAt = span.heldFrom ?? span.endedAt ?? currentTime;
   return [
     `${span.hash.slice(0, 8)}${span.actor === "" ? "" : ` · ${escapeInvisible(span.actor)}`}`,
-    ...(span.waitedFrom === undefined ? [] : [`Waited ${formatDuration(waitEnd - span.waitedFrom)}`]),
+    ...(span.waitedFrom === undefined ? [] : [`Waited ${formatDuration(waitEndedAt - span.waitedFrom)}`]),
     ...(span.heldFrom === undefined
       ? []
       : [
@@ -165,7 +165,7 @@ function describeSpan(span: Span, currentTime: number): string {
   ].join("\n");
 }
 
-function describeOutcome({ ending, reason }: Span): string {
+function describeOutcome({ ending, reason }: AttemptSpan): string {
   const label = ending === undefined ? "Left the queue" : ending[0]?.toUpperCase() + ending.slice(1);
   return reason === undefined ? label : `${label}: ${escapeInvisible(reason)}`;
 }

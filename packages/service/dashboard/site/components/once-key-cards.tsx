@@ -10,7 +10,7 @@ import { useEffect, useRef } from "preact/hooks";
 import { canReadOnceKey, loadOnceKey } from "../state/load-once-key.ts";
 import { usePoller } from "../state/poller.ts";
 import type { Session } from "../state/session.ts";
-import { ForgetDialog } from "./clear-once-key-dialog.tsx";
+import { ClearOnceKeyDialog } from "./clear-once-key-dialog.tsx";
 import { useFormSubmit } from "./form-dialog.tsx";
 import { formatCount } from "./formatters.ts";
 import { type IconSpec, RUN_ICONS, StatusLabel } from "./status-icons.tsx";
@@ -20,7 +20,7 @@ import { ErrorText, MetadataBlock, SafeText } from "./untrusted-text.tsx";
 
 const POLL_OPTIONS = { pollIntervalMs: 15_000, minIntervalMs: 400 };
 
-interface OnceKeysProps {
+interface OnceKeyListProps {
   readonly session: Session;
   readonly keys: readonly string[];
   /** Changing this reloads the keys. */
@@ -29,48 +29,48 @@ interface OnceKeysProps {
   readonly children?: ComponentChildren;
 }
 
-export function OnceKeys({ session, keys, ...props }: OnceKeysProps) {
+export function OnceKeyList({ session, keys, ...props }: OnceKeyListProps) {
   const readableKeys = keys.filter((key) => canReadOnceKey(session, key));
   // Remount when the keys change, to clear the previous message and dialog.
   return readableKeys.length === 0 ? null : (
-    <KeyCards {...props} session={session} keys={readableKeys} key={JSON.stringify(readableKeys)} />
+    <OnceKeyCards {...props} session={session} keys={readableKeys} key={JSON.stringify(readableKeys)} />
   );
 }
 
-function KeyCards({ session, keys, version, children }: OnceKeysProps) {
-  const keyReports = usePoller([session], POLL_OPTIONS, async () => {
+function OnceKeyCards({ session, keys, version, children }: OnceKeyListProps) {
+  const keyReportsQuery = usePoller([session], POLL_OPTIONS, async () => {
     const results = await Promise.all(keys.map((key) => loadOnceKey(session, key)));
     return results.filter((report) => report !== undefined);
   });
-  const loadedVersion = useRef(version);
+  const loadedVersionRef = useRef(version);
   useEffect(() => {
-    if (loadedVersion.current !== version) keyReports.poke();
-    loadedVersion.current = version;
+    if (loadedVersionRef.current !== version) keyReportsQuery.poke();
+    loadedVersionRef.current = version;
   }, [version]);
-  const keyToForget = useSignal<ExplainedKey | null>(null);
+  const keyToClear = useSignal<ExplainedKey | null>(null);
   const forgetResult = useSignal<ForgetResult | null>(null);
   return (
     <>
       <ForgetResultMessage answer={forgetResult.value} />
-      <ErrorNotice error={keyReports.error.value} />
-      {keyReports.data.value?.length === 0 && children}
-      {keyReports.data.value?.map((report) => (
-        <KeyCard
+      <ErrorNotice error={keyReportsQuery.error.value} />
+      {keyReportsQuery.data.value?.length === 0 && children}
+      {keyReportsQuery.data.value?.map((report) => (
+        <OnceKeyCard
           session={session}
           report={report}
-          onForget={() => (keyToForget.value = report)}
+          onForget={() => (keyToClear.value = report)}
           key={report.key}
         />
       ))}
-      {keyToForget.value !== null && (
-        <ForgetDialog
+      {keyToClear.value !== null && (
+        <ClearOnceKeyDialog
           session={session}
-          report={keyToForget.value}
-          onClose={() => (keyToForget.value = null)}
+          report={keyToClear.value}
+          onClose={() => (keyToClear.value = null)}
           onResult={(state) => {
-            keyToForget.value = null;
+            keyToClear.value = null;
             forgetResult.value = state;
-            keyReports.poke();
+            keyReportsQuery.poke();
           }}
         />
       )}
@@ -99,7 +99,7 @@ const STATE_LABELS: Readonly<Record<ExplainedKey["state"], readonly [label: stri
   interrupted: ["Interrupted", RUN_ICONS.abandoned],
 };
 
-function KeyCard({
+function OnceKeyCard({
   session,
   report,
   onForget,
@@ -135,10 +135,10 @@ function KeyCard({
         <DetailItem name="State">
           <StatusLabel mark={willRetryFail ? RUN_ICONS.abandoned : icon} text={label} />
         </DetailItem>
-        <TimeDetail name="Started" at={startedAt} />
-        <TimeDetail name="Ended" at={endedAt} />
+        <TimestampDetailItem name="Started" at={startedAt} />
+        <TimestampDetailItem name="Ended" at={endedAt} />
         <DetailItem name="Attempts">{formatCount(attempts)}</DetailItem>
-        <TimeDetail name="Expires" at={keptUntil} />
+        <TimestampDetailItem name="Expires" at={keptUntil} />
       </dl>
       {error !== null && (
         <div>
@@ -151,7 +151,7 @@ function KeyCard({
   );
 }
 
-function TimeDetail({ name, at }: { name: string; at: number | null }) {
+function TimestampDetailItem({ name, at }: { name: string; at: number | null }) {
   if (at === null) return null;
   return (
     <DetailItem name={name}>

@@ -11,17 +11,17 @@ import { SafeText } from "./untrusted-text.tsx";
 
 const MAX_ROWS = 5;
 const STALE_AFTER_MS = 60_000;
-const LOSS_WINDOW_MS = 86_400_000;
+const LOST_LEASE_WINDOW_MS = 86_400_000;
 const POLL_OPTIONS = { pollIntervalMs: 15_000, minIntervalMs: 3000 };
 
 export function ProblemsPanel({ session }: { session: Session }) {
   const problemsQuery = useQuery<StuckBody>(session, "/v1/stuck", {}, POLL_OPTIONS);
   const problems = problemsQuery.data.value;
   if (problems === null) return null;
-  const recentLosses = problems.losses.filter(({ at }) => now.value - at < LOSS_WINDOW_MS);
+  const recentLostLeases = problems.losses.filter(({ at }) => now.value - at < LOST_LEASE_WINDOW_MS);
   const { mostWaited, longestHeld, waiting, uncheckedQueues } = problems.locks;
   if (
-    longestHeld.length + mostWaited.length + recentLosses.length + problems.jobs.inTrouble === 0 &&
+    longestHeld.length + mostWaited.length + recentLostLeases.length + problems.jobs.inTrouble === 0 &&
     problems.jobs.complete
   )
     return null;
@@ -50,16 +50,16 @@ export function ProblemsPanel({ session }: { session: Session }) {
       <ProblemCard
         title="Recently lost leases"
         none="No leases were lost in the last 24 hours."
-        lines={recentLosses.map((event) => ({
+        lines={recentLostLeases.map((event) => ({
           name: event.name,
           tone: "bad",
           value: `${formatElapsed(event.at)} ago`,
-          description: describeLoss(event),
+          description: describeLostLease(event),
         }))}
       />
       <ProblemCard
         title="Jobs with problems"
-        description={describeJobs(problems)}
+        description={describeJobProblems(problems)}
         none={problems.jobs.total === 0 ? "No jobs." : "No failed or overdue jobs."}
         lines={problems.jobs.worst.map((job) => ({
           name: job.job,
@@ -73,7 +73,7 @@ export function ProblemsPanel({ session }: { session: Session }) {
   );
 }
 
-function describeJobs({ asOf, jobs: { inTrouble, complete, readAt } }: StuckBody): string {
+function describeJobProblems({ asOf, jobs: { inTrouble, complete, readAt } }: StuckBody): string {
   return [
     ...(inTrouble > MAX_ROWS ? [pluralize(inTrouble, "job")] : []),
     ...(complete ? [] : ["incomplete"]),
@@ -91,7 +91,7 @@ function describeHolder({ holder }: LockRow): string {
   return `by ${displayNameFromMetadata(holder.metadata) ?? holder.actor ?? holder.hash.slice(0, 8)}`;
 }
 
-function describeLoss({ type, actor, actorLabel = actor, reason }: LockEventBody): string {
+function describeLostLease({ type, actor, actorLabel = actor, reason }: LockEventBody): string {
   return `${type}${reason === undefined ? "" : `: ${reason}`} (${actorLabel})`;
 }
 

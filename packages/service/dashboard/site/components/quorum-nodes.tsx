@@ -30,7 +30,7 @@ export function QuorumNodesPanel({ session }: { session: Session }) {
       <Table caption="Lock database nodes" columns={["Node", "State", ["Latency", "number"]]}>
         {nodes.map((node) => (
           <tr key={node.node}>
-            <NodeCells {...node} />
+            <NodeStatusCells {...node} />
             <td class="number">{formatDuration(node.latencyMs)}</td>
           </tr>
         ))}
@@ -49,16 +49,16 @@ export function NodeVotes({ nodes }: { nodes: NodeVoteList }) {
       >
         {nodes.map((node) => (
           <tr key={node.node}>
-            <NodeCells {...node} />
+            <NodeStatusCells {...node} />
             <td>
-              <NodeValue of={node} none="no one">
+              <NodeValueOrPlaceholder of={node} none="no one">
                 {node.holder !== undefined && <HolderLabel hash={node.holder} />}
-              </NodeValue>
+              </NodeValueOrPlaceholder>
             </td>
             <td class="wide">
-              <NodeValue of={node} none="none">
+              <NodeValueOrPlaceholder of={node} none="none">
                 {node.fence > 0 && <FencingToken value={node.fence} />}
-              </NodeValue>
+              </NodeValueOrPlaceholder>
             </td>
             <td class="number wide">{formatDuration(node.latencyMs)}</td>
           </tr>
@@ -75,7 +75,7 @@ const STATE_LABELS: Readonly<Record<QuorumNode["state"], readonly [text: string,
   refused: ["error", ["diamond", "warn"]],
 };
 
-function NodeCells({ node, state, barredForMs }: QuorumNode) {
+function NodeStatusCells({ node, state, barredForMs }: QuorumNode) {
   const [text, icon] = STATE_LABELS[state];
   return (
     <>
@@ -94,7 +94,7 @@ function NodeCells({ node, state, barredForMs }: QuorumNode) {
   );
 }
 
-function NodeValue({
+function NodeValueOrPlaceholder({
   of: { state },
   none,
   children,

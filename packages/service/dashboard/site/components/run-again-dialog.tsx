@@ -8,7 +8,9 @@ import { FormDialog } from "./form-dialog.tsx";
 import { pluralize } from "./formatters.ts";
 import { SafeText } from "./untrusted-text.tsx";
 
-const RESULT_TEXTS: Readonly<Record<RunManyAgainAnswer["runs"][number]["state"] | "unchanged", string>> = {
+const RERUN_RESULT_MESSAGES: Readonly<
+  Record<RunManyAgainAnswer["runs"][number]["state"] | "unchanged", string>
+> = {
   reopened: "will run again on its next delivery",
   succeeded: "has since succeeded, so nothing was changed",
   running: "is running, so nothing was changed",
@@ -29,7 +31,7 @@ export function RunAgainDialog({ session, runs: initialRuns, onClose }: RunAgain
   // Take a snapshot, because the list keeps refreshing while the dialog is open.
   const { current: runs } = useRef(initialRuns.slice(0, MAX_RUNS));
   const selectedRuns = useSignal<ReadonlySet<Run>>(new Set(runs));
-  const results = useSignal<RunManyAgainAnswer["runs"] | null>(null);
+  const rerunResults = useSignal<RunManyAgainAnswer["runs"] | null>(null);
   const force = runs.some(({ state }) => state === "succeeded");
   const submit = async () => {
     const requestedRuns = [...selectedRuns.value].map(({ job, occurrence }) => ({ job, occurrence }));
@@ -37,11 +39,11 @@ export function RunAgainDialog({ session, runs: initialRuns, onClose }: RunAgain
       runs: requestedRuns,
       ...(force && { force }),
     });
-    results.value = response.runs;
+    rerunResults.value = response.runs;
   };
-  const isDone = results.value !== null;
+  const hasRerunResults = rerunResults.value !== null;
   const findResult = ({ job, occurrence }: Run) =>
-    results.value?.find((result) => result.job === job && result.occurrence === occurrence);
+    rerunResults.value?.find((result) => result.job === job && result.occurrence === occurrence);
   const setSelected = (run: Run, isSelected: boolean) => {
     const nextSelection = new Set(selectedRuns.value);
     if (isSelected) nextSelection.add(run);
@@ -55,13 +57,13 @@ export function RunAgainDialog({ session, runs: initialRuns, onClose }: RunAgain
           ? "Run this occurrence again?"
           : `Run ${pluralize(runs.length, "occurrence")} again?`
       }
-      submitLabel={isDone ? undefined : `Allow ${runs.length === 1 ? "rerun" : "reruns"}`}
-      leave={isDone ? "Close" : "Cancel"}
+      submitLabel={hasRerunResults ? undefined : `Allow ${runs.length === 1 ? "rerun" : "reruns"}`}
+      leave={hasRerunResults ? "Close" : "Cancel"}
       disabled={selectedRuns.value.size === 0}
       send={submit}
       onClose={onClose}
     >
-      <ul class="scroll again" role={isDone ? "status" : undefined}>
+      <ul class="scroll again" role={hasRerunResults ? "status" : undefined}>
         {runs.map((run) => (
           <li key={run.id}>
             <label class="check">
@@ -69,13 +71,13 @@ export function RunAgainDialog({ session, runs: initialRuns, onClose }: RunAgain
                 type="checkbox"
                 hidden={runs.length === 1}
                 checked={selectedRuns.value.has(run)}
-                disabled={isDone}
+                disabled={hasRerunResults}
                 onChange={({ currentTarget }) => setSelected(run, currentTarget.checked)}
               />
               <span>
                 <SafeText value={run.job} title={false} /> <SafeText value={run.occurrence} title={false} />{" "}
-                {isDone ? (
-                  <strong>{RESULT_TEXTS[findResult(run)?.state ?? "unchanged"]}</strong>
+                {hasRerunResults ? (
+                  <strong>{RERUN_RESULT_MESSAGES[findResult(run)?.state ?? "unchanged"]}</strong>
                 ) : (
                   <span class="muted small">
                     <SafeText value={summarizeError(run.error ?? run.state)} />
@@ -86,8 +88,10 @@ export function RunAgainDialog({ session, runs: initialRuns, onClose }: RunAgain
           </li>
         ))}
       </ul>
-      {force && !isDone && <p>This occurrence already succeeded, so the job will run a second time.</p>}
-      {!isDone && (
+      {force && !hasRerunResults && (
+        <p>This occurrence already succeeded, so the job will run a second time.</p>
+      )}
+      {!hasRerunResults && (
         <p>This doesn't start a run. It resets the attempt count so the job can run on its next delivery.</p>
       )}
       {listRunInstructions([...selectedRuns.value]).map((instructions) => (

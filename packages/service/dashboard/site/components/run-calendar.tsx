@@ -25,7 +25,7 @@ export function RunCalendar({ calendar, unit, selectedSlotStart, onChoose }: Run
   const activeSlot =
     slots.find(({ from }) => from === (focusedSlotStart.value ?? selectedSlotStart)) ?? slots.at(-1);
   const onKeyDown = (event: KeyboardEvent) => {
-    const nextSlot = activeSlot && findTargetSlot(event.key, slots, activeSlot, unit);
+    const nextSlot = activeSlot && findSlotForKey(event.key, slots, activeSlot, unit);
     if (nextSlot === undefined) return;
     event.preventDefault();
     focusedSlotStart.value = nextSlot.from;
@@ -98,7 +98,7 @@ function describeSlot({ from, runs }: CalendarSlot, unit: CalendarUnit): string 
 }
 
 /** Returns the next nonempty slot in the key's direction. */
-function findTargetSlot(
+function findSlotForKey(
   key: string,
   slots: readonly CalendarSlot[],
   { from }: CalendarSlot,
@@ -106,12 +106,12 @@ function findTargetSlot(
 ): CalendarSlot | undefined {
   const { right, down } = ARROW_KEY_STEPS_MS[unit];
   // How far to move, in ms. It's reduced by 5% below, because daylight saving time can shorten a day to 23 hours.
-  const stepMs = { ArrowRight: right, ArrowDown: down, ArrowLeft: -right, ArrowUp: -down }[key];
+  const jumpDurationMs = { ArrowRight: right, ArrowDown: down, ArrowLeft: -right, ArrowUp: -down }[key];
   if (key === "Home") return slots[0];
   if (key === "End") return slots.at(-1);
-  if (stepMs === undefined) return undefined;
-  const targetTime = from + stepMs * 0.95;
-  const isForward = stepMs > 0;
+  if (jumpDurationMs === undefined) return undefined;
+  const targetTime = from + jumpDurationMs * 0.95;
+  const isForward = jumpDurationMs > 0;
   const nextSlot = isForward
     ? slots.find((slot) => slot.from >= targetTime)
     : slots.findLast((slot) => slot.from <= targetTime);

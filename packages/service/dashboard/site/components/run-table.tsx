@@ -2,7 +2,7 @@ import { useSignal } from "@preact/signals";
 import { now } from "../api/server-clock.ts";
 import {
   isLatestRun,
-  listFailures,
+  listFailedRuns,
   type Run,
   runDurationMs,
   summarizeError,
@@ -21,7 +21,7 @@ const MAX_ERROR_LENGTH = 140;
 
 export function RunTable({ runs, session }: { runs: readonly Run[]; session: Session }) {
   const runsToRerun = useSignal<readonly Run[] | null>(null);
-  const failedRuns = session.canAdminister ? listFailures(runs) : [];
+  const failedRuns = session.canAdminister ? listFailedRuns(runs) : [];
   const canRunAgain = (run: Run) =>
     failedRuns.includes(run) ||
     (session.canAdminister && run.state === "succeeded" && isLatestRun(run, runs));

@@ -4,7 +4,7 @@ import { formatElapsed } from "./time-and-lock-labels.tsx";
 /** If the last scan was at least this long ago, the list warns that locks may be missing. */
 const STALE_AFTER_MS = 30_000;
 
-export function FreshnessNotice({ page: { complete = true, scannedAt, asOf } }: { page: LockPageBody }) {
+export function StaleListNotice({ page: { complete = true, scannedAt, asOf } }: { page: LockPageBody }) {
   if (!complete)
     return (
       <p class="notice" data-tone="warn">

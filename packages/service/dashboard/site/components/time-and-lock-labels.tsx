@@ -55,8 +55,9 @@ export function formatElapsed(timestamp: number): string {
 /** @param none - Placeholder for a missing time. */
 export function RelativeTime({ at, none }: { at: number | null | undefined; none?: string }) {
   if (at === null || at === undefined) return <span class="muted">{none}</span>;
-  const offsetMs = at - now.value;
-  const text = offsetMs > 0 ? `in ${formatShortDuration(offsetMs)}` : `${formatShortDuration(-offsetMs)} ago`;
+  const msFromNow = at - now.value;
+  const text =
+    msFromNow > 0 ? `in ${formatShortDuration(msFromNow)}` : `${formatShortDuration(-msFromNow)} ago`;
   return <TimeElement at={at} text={text} />;
 }
 

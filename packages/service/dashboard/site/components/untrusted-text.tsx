@@ -65,10 +65,12 @@ interface HolderLabelProps {
 }
 
 export function HolderLabel({ hash, metadata, actor }: HolderLabelProps) {
-  const names = [...new Set([displayNameFromMetadata(metadata), actor])].filter((name) => name !== undefined);
+  const displayNames = [...new Set([displayNameFromMetadata(metadata), actor])].filter(
+    (name) => name !== undefined,
+  );
   return (
     <span class="holder">
-      {names.map((name, index) => (
+      {displayNames.map((name, index) => (
         <span class={index === 0 ? "called" : "muted"} key={name}>
           <SafeText value={name} />{" "}
         </span>

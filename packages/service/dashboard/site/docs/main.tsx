@@ -35,8 +35,8 @@ function ApiReference({ api }: { api: OpenApiDocument }) {
           <h2>{tagName}</h2>
           {operations
             .filter(({ operation }) => (operation.tags?.[0] ?? "Other") === tagName)
-            .map((entry) => (
-              <OperationEntry key={entry.operation.operationId} api={api} {...entry} />
+            .map((operationEntry) => (
+              <OperationEntry key={operationEntry.operation.operationId} api={api} {...operationEntry} />
             ))}
         </section>
       ))}

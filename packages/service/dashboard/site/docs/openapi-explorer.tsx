@@ -77,16 +77,18 @@ export function describeType(schema: Schema): string {
     minLength,
     maxLength,
   } = schema;
-  const alternatives = schema.anyOf ?? schema.oneOf;
+  const unionSchemas = schema.anyOf ?? schema.oneOf;
   if ($ref !== undefined) return $ref.split("/").at(-1) ?? "";
-  if (alternatives) return [...new Set(alternatives.map(describeType))].join(" or ");
+  if (unionSchemas) return [...new Set(unionSchemas.map(describeType))].join(" or ");
   if (schema.allOf) return schema.allOf.map(describeType).join(" and ");
   if (enumValues) return enumValues.map((value) => JSON.stringify(value)).join(" or ");
   if (constValue !== undefined) return JSON.stringify(constValue);
   const typeName = items ? `list of ${describeType(items)}` : [type ?? "any"].flat().join(" or ");
   const [min, max] = [minimum ?? minLength, maximum ?? maxLength];
-  const range = max === undefined ? (min ? `at least ${min}` : "") : `${min ?? 0} to ${max}`;
-  return (range && `${typeName}, ${range}${(minLength ?? maxLength) ? " characters" : ""}`) || typeName;
+  const rangeText = max === undefined ? (min ? `at least ${min}` : "") : `${min ?? 0} to ${max}`;
+  return (
+    (rangeText && `${typeName}, ${rangeText}${(minLength ?? maxLength) ? " characters" : ""}`) || typeName
+  );
 }
 
 export function formatSchema(api: OpenApiDocument, schema: Schema, indent = ""): string {
@@ -107,12 +109,16 @@ function createExample(api: OpenApiDocument, schema: Schema): unknown {
     default: defaultValue,
     properties,
     required = [],
-    ...rest
+    ...otherKeywords
   } = resolveRef(api, schema);
   const explicitExample = example ?? examples?.[0] ?? defaultValue;
   if (explicitExample !== undefined) return explicitExample;
   if (!properties)
-    return rest.items ? [createExample(api, rest.items)] : rest.type === "string" ? "" : undefined;
+    return otherKeywords.items
+      ? [createExample(api, otherKeywords.items)]
+      : otherKeywords.type === "string"
+        ? ""
+        : undefined;
   const requiredProperties = Object.entries(properties).filter(([name]) => required.includes(name));
   return Object.fromEntries(
     requiredProperties.map(([name, propertySchema]) => [name, createExample(api, propertySchema)]),
@@ -138,16 +144,16 @@ export interface OperationProps {
 
 export function TryItForm({ api, method, path, operation }: OperationProps) {
   const responseText = useSignal("");
-  const activeRequest = useSignal<AbortController | undefined>(undefined);
+  const activeRequestController = useSignal<AbortController | undefined>(undefined);
   const parameters = (operation.parameters ?? []).map((parameterOrRef) =>
     resolveRef<Parameter>(api, parameterOrRef),
   );
   const [bodyContent] = Object.values(operation.requestBody?.content ?? {});
 
-  async function send(event: SubmitEvent): Promise<void> {
+  async function sendRequest(event: SubmitEvent): Promise<void> {
     event.preventDefault();
     const controller = new AbortController();
-    activeRequest.value = controller;
+    activeRequestController.value = controller;
     responseText.value = "";
     try {
       const form = new FormData(event.currentTarget as HTMLFormElement);
@@ -168,12 +174,12 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
       if (!controller.signal.aborted)
         responseText.value = `The service didn't respond: ${(error as Error).message}`;
     } finally {
-      activeRequest.value = undefined;
+      activeRequestController.value = undefined;
     }
   }
 
   return (
-    <form class="try" onSubmit={send}>
+    <form class="try" onSubmit={sendRequest}>
       {parameters.map(({ name, in: location, required, schema, description }) => (
         <div key={name}>
           <label>
@@ -200,8 +206,8 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
           />
         </label>
       )}
-      {activeRequest.value ? (
-        <button type="button" onClick={() => activeRequest.value?.abort()}>
+      {activeRequestController.value ? (
+        <button type="button" onClick={() => activeRequestController.value?.abort()}>
           Stop
         </button>
       ) : (

@@ -9,7 +9,7 @@ let lastActivityAt = 0;
 let idleTimer: ReturnType<typeof setTimeout> | undefined;
 
 /** Returns how long the tab had been idle at `time`. Negative if it's been used since. */
-export function idleMsAt(time: number): number {
+export function idleDurationAt(time: number): number {
   return time - lastActivityAt;
 }
 

@@ -3,7 +3,7 @@ import {
   describeProblem,
   findLatestRun,
   findWorstState,
-  listFailures,
+  listFailedRuns,
   type Run,
   type RunState,
   stateOfJob,
@@ -63,13 +63,13 @@ test("a job with missed runs still shows the error that the service reports", ()
   expect([stateOfJob(job), describeProblem(job, ago)]).toEqual(["missed", "Error: no space left"]);
 });
 
-test("listFailures returns only the latest failure of each occurrence that has not succeeded", () => {
+test("listFailedRuns returns only the latest failure of each occurrence that has not succeeded", () => {
   const [a, b] = [{ occurrence: "a" }, { occurrence: "b" }];
   const runs = [run("failed", 40, a), run("succeeded", 30, b), run("failed", 20, b), run("failed", 10, a)];
-  expect(listFailures(runs).map(({ id }) => id)).toEqual(["40"]);
+  expect(listFailedRuns(runs).map(({ id }) => id)).toEqual(["40"]);
 });
 
-test("findState returns the worst state across occurrences, ignoring failures retried successfully", () => {
+test("findProblemState returns the worst state across occurrences, ignoring failures retried successfully", () => {
   const a = { occurrence: "a" };
   const retried = [run("skipped", 30, a), run("succeeded", 20, a), run("failed", 10, a)];
   expect(findWorstState(retried)).toBe("succeeded");

@@ -5,7 +5,7 @@ type RecordedRun = JobHistoryBody["runs"][number];
 export type RunState = RecordedRun["state"] | "missed";
 export type Run = Omit<RecordedRun, "state"> & { readonly state: RunState };
 
-export function dueAt(run: Run): number {
+export function runDueTime(run: Run): number {
   return run.scheduledAt ?? run.startedAt;
 }
 
@@ -25,13 +25,13 @@ const STATES_BY_SEVERITY: readonly RunState[] = [
 
 /** Returns the worst outcome. An occurrence that eventually succeeded is a success, however many attempts it took. */
 export function findWorstState(runs: readonly Run[]): RunState {
-  const outcomes = new Map<string, RunState>();
+  const stateByOccurrence = new Map<string, RunState>();
   for (const { occurrence, state } of runs.toSorted((a, b) => a.startedAt - b.startedAt)) {
-    const previousState = outcomes.get(occurrence);
+    const previousState = stateByOccurrence.get(occurrence);
     if (previousState === "succeeded" || (state === "skipped" && previousState !== undefined)) continue;
-    outcomes.set(occurrence, state);
+    stateByOccurrence.set(occurrence, state);
   }
-  const outcomeStates = new Set(outcomes.values());
+  const outcomeStates = new Set(stateByOccurrence.values());
   return STATES_BY_SEVERITY.find((state) => outcomeStates.has(state)) ?? "skipped";
 }
 
@@ -94,6 +94,6 @@ export function isLatestRun(run: Run, runs: readonly Run[]): boolean {
   return run === runs.find(({ occurrence, state }) => occurrence === run.occurrence && state !== "skipped");
 }
 
-export function listFailures(runs: readonly Run[]): Run[] {
+export function listFailedRuns(runs: readonly Run[]): Run[] {
   return runs.filter((run) => hasFailed(run.state) && isLatestRun(run, runs));
 }

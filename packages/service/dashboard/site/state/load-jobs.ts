@@ -1,5 +1,5 @@
 import type { JobHistoryBody, JobPageBody } from "../../../protocol/index.ts";
-import { type Api, buildPath } from "../api/client.ts";
+import { type Api, buildResourcePath } from "../api/client.ts";
 import { hasProblem, type Run } from "./job-run-status.ts";
 
 /**
@@ -8,7 +8,7 @@ import { hasProblem, type Run } from "./job-run-status.ts";
  */
 const MAX_REQUESTS_PER_PAGE = 5;
 const MIN_JOBS_PER_PAGE = 20;
-const RUNS_PER_ROW = 12;
+const RUNS_PER_JOB_ROW = 12;
 const MAX_HISTORY_RUNS = 200;
 
 /** `runs` includes missed runs. */
@@ -31,7 +31,11 @@ export async function loadJobs(
   const rowsByJob = new Map<string, JobRow>();
   let cursor = startCursor;
   for (let requestCount = 0; requestCount < MAX_REQUESTS_PER_PAGE; requestCount++) {
-    const response = await api.get<JobPageBody>("/v1/jobs", { prefix, cursor, limit: RUNS_PER_ROW }, signal);
+    const response = await api.get<JobPageBody>(
+      "/v1/jobs",
+      { prefix, cursor, limit: RUNS_PER_JOB_ROW },
+      signal,
+    );
     for (const row of response.jobs) rowsByJob.set(row.job, row);
     cursor = response.cursor;
     if (cursor === undefined || rowsByJob.size >= MIN_JOBS_PER_PAGE) break;
@@ -43,7 +47,11 @@ export async function loadJobs(
 }
 
 export async function loadJob(api: Api, job: string, signal: AbortSignal): Promise<JobDetails> {
-  const response = await api.get<JobHistoryBody>(buildPath("jobs", job), { limit: MAX_HISTORY_RUNS }, signal);
+  const response = await api.get<JobHistoryBody>(
+    buildResourcePath("jobs", job),
+    { limit: MAX_HISTORY_RUNS },
+    signal,
+  );
   // Older service versions don't send `missed`.
   const { missed = [], ...details } = response;
   const runs = [...response.runs, ...missed.map((scheduledTime) => createMissedRun(job, scheduledTime))];

@@ -5,12 +5,12 @@ import { type Api, ApiError } from "../api/client.ts";
 import { activityEvents, isIdle } from "./idle-detection.ts";
 import { waitForTimeoutOrEvent } from "./poller.ts";
 
-const MIN_RETRY_MS = 500;
-const MAX_RETRY_MS = 15_000;
+const MIN_RETRY_DELAY_MS = 500;
+const MAX_RETRY_DELAY_MS = 15_000;
 /** The service sends keepalive comments more often than this, so a longer silence means the stream is dead. */
 const READ_TIMEOUT_MS = 45_000;
 /** The stream closes after the tab has been hidden for this long. */
-const HIDDEN_TIMEOUT_MS = 20_000;
+const HIDDEN_TAB_TIMEOUT_MS = 20_000;
 /**
  * A stream that closes sooner than this counts as a failure. Closing later is normal, because edge platforms routinely
  * close long streams.
@@ -85,7 +85,8 @@ async function streamEvents(options: WatchOptions, stopSignal: AbortSignal): Pro
       connectionController.abort();
     }
     eventStreamState.value = navigator.onLine ? "reconnecting" : "offline";
-    const backoffMs = Math.min(MAX_RETRY_MS, MIN_RETRY_MS * 2 ** failureCount) * (0.5 + Math.random() / 2);
+    const backoffMs =
+      Math.min(MAX_RETRY_DELAY_MS, MIN_RETRY_DELAY_MS * 2 ** failureCount) * (0.5 + Math.random() / 2);
     await waitForTimeoutOrEvent(stopSignal, Math.max(backoffMs, retryAfterMs), [window, "online"]);
     failureCount += 1;
   }
@@ -122,20 +123,20 @@ function disconnectWhenInactive(connectionController: AbortController, stopSigna
   const listenerController = new AbortController();
   const { signal } = listenerController;
   const disconnect = () => connectionController.abort();
-  let hiddenTimer: ReturnType<typeof setTimeout> | undefined;
+  let hiddenTabTimer: ReturnType<typeof setTimeout> | undefined;
   stopSignal.addEventListener("abort", disconnect, { signal });
   addEventListener("offline", disconnect, { signal });
   activityEvents.addEventListener("unused", disconnect, { signal });
   document.addEventListener(
     "visibilitychange",
     () => {
-      clearTimeout(hiddenTimer);
-      if (document.hidden) hiddenTimer = setTimeout(disconnect, HIDDEN_TIMEOUT_MS);
+      clearTimeout(hiddenTabTimer);
+      if (document.hidden) hiddenTabTimer = setTimeout(disconnect, HIDDEN_TAB_TIMEOUT_MS);
     },
     { signal },
   );
   return () => {
-    clearTimeout(hiddenTimer);
+    clearTimeout(hiddenTabTimer);
     listenerController.abort();
   };
 }

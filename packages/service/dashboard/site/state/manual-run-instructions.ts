@@ -31,8 +31,10 @@ export function listRunInstructions(runs: readonly RunInfo[]): RunInstructions[]
 
 /** Whether `holdfast run` started this run. That command records its host, PID, and command as metadata. */
 function wasStartedByCli({ host, metadata }: RunInfo): boolean {
-  const fields = Object(metadata) as { host?: unknown; pid?: unknown };
-  return fields.host === host && typeof fields.pid === "number" && "command" in fields;
+  const metadataFields = Object(metadata) as { host?: unknown; pid?: unknown };
+  return (
+    metadataFields.host === host && typeof metadataFields.pid === "number" && "command" in metadataFields
+  );
 }
 
 function formatCliCommand({ job, occurrence }: RunInfo): string {

@@ -1,7 +1,7 @@
 import { type Signal, signal } from "@preact/signals";
 import { useEffect, useMemo } from "preact/hooks";
 import { ApiError, type QueryParams } from "../api/client.ts";
-import { activityEvents, idleMsAt } from "./idle-detection.ts";
+import { activityEvents, idleDurationAt } from "./idle-detection.ts";
 import { getPollDelay } from "./poll-interval.ts";
 import type { Session } from "./session.ts";
 
@@ -20,8 +20,8 @@ export class Poller<T> {
   readonly #refreshEvents = new EventTarget();
   #isRefreshRequested = false;
 
-  constructor(load: (signal: AbortSignal) => Promise<T>, pollOptions: PollOptions) {
-    void this.#pollLoop(load, pollOptions);
+  constructor(loadData: (signal: AbortSignal) => Promise<T>, pollOptions: PollOptions) {
+    void this.#pollLoop(loadData, pollOptions);
   }
 
   /** Reloads as soon as the rate limit allows. */
@@ -35,7 +35,7 @@ export class Poller<T> {
   }
 
   async #pollLoop(
-    load: (signal: AbortSignal) => Promise<T>,
+    loadData: (signal: AbortSignal) => Promise<T>,
     { pollIntervalMs, minIntervalMs }: PollOptions,
   ): Promise<void> {
     const { signal: stopSignal } = this.#stopController;
@@ -44,7 +44,7 @@ export class Poller<T> {
       this.#isRefreshRequested = false;
       let delayMs = pollIntervalMs;
       try {
-        const data = await load(stopSignal);
+        const data = await loadData(stopSignal);
         if (stopSignal.aborted) return;
         this.data.value = data;
         this.error.value = null;
@@ -58,9 +58,10 @@ export class Poller<T> {
       }
       const endedAt = Date.now();
       for (;;) {
-        const dueAt = endedAt + getPollDelay(delayMs, idleMsAt(startedAt));
+        const nextPollAt = endedAt + getPollDelay(delayMs, idleDurationAt(startedAt));
         const remainingMs =
-          (this.#isRefreshRequested ? Math.min(dueAt, startedAt + minIntervalMs) : dueAt) - Date.now();
+          (this.#isRefreshRequested ? Math.min(nextPollAt, startedAt + minIntervalMs) : nextPollAt) -
+          Date.now();
         if (remainingMs <= 0 && !document.hidden) break;
         const timeoutMs = remainingMs <= 0 ? Number.POSITIVE_INFINITY : remainingMs;
         await waitForTimeoutOrEvent(
@@ -89,8 +90,8 @@ export function waitForTimeoutOrEvent(
       resolve();
     };
     const timer = Number.isFinite(timeoutMs) ? setTimeout(finishWait, timeoutMs) : undefined;
-    for (const [target, event] of [...events, [stopSignal, "abort"] as const])
-      target.addEventListener(event, finishWait, { signal: listenerController.signal });
+    for (const [eventTarget, event] of [...events, [stopSignal, "abort"] as const])
+      eventTarget.addEventListener(event, finishWait, { signal: listenerController.signal });
   });
 }
 
@@ -108,9 +109,9 @@ export function useQuery<T extends object>(
 export function usePoller<T>(
   deps: readonly unknown[],
   pollOptions: PollOptions,
-  load: (signal: AbortSignal) => Promise<T>,
+  loadData: (signal: AbortSignal) => Promise<T>,
 ): Poller<T> {
-  const poller = useMemo(() => new Poller<T>(load, pollOptions), deps);
+  const poller = useMemo(() => new Poller<T>(loadData, pollOptions), deps);
   useEffect(() => () => poller.stop(), [poller]);
   return poller;
 }

@@ -32,8 +32,8 @@ export function setViewParams(changes: ViewParams): void {
 }
 
 /** Returns link props for a lock or job page. Empty if the name can't be URL-encoded. */
-export function linkTo(kind: "locks" | "jobs", name: string): { href: string } | { href?: never } {
-  return name.isWellFormed() ? { href: `#/${kind}/${encodeURIComponent(name)}` } : {};
+export function linkTo(resourceType: "locks" | "jobs", name: string): { href: string } | { href?: never } {
+  return name.isWellFormed() ? { href: `#/${resourceType}/${encodeURIComponent(name)}` } : {};
 }
 
 function parseViewParams(hash: string): ViewParams {
@@ -44,10 +44,10 @@ function parseRoute(hash: string): Route {
   const path = (hash.split("?")[0] ?? "").replace(/^#\/?/, "");
   if (path === "once" || path === "jobs" || path === "overview" || path === "keys" || path === "audit")
     return { view: path };
-  const [, kind, encodedName] = /^(locks|jobs)\/(.+)$/.exec(path) ?? [];
+  const [, resourceType, encodedName] = /^(locks|jobs)\/(.+)$/.exec(path) ?? [];
   if (encodedName === undefined) return { view: "locks" };
   try {
-    return { view: kind === "jobs" ? "job" : "lock", name: decodeURIComponent(encodedName) };
+    return { view: resourceType === "jobs" ? "job" : "lock", name: decodeURIComponent(encodedName) };
   } catch {
     return { view: "locks" }; // the URL was truncated
   }

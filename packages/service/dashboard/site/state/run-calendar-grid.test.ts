@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Run } from "./job-run-status.ts";
-import { buildCalendar, chooseUnit } from "./run-calendar-grid.ts";
+import { buildCalendar, chooseCalendarUnit } from "./run-calendar-grid.ts";
 
 const NOW = new Date(2026, 10, 21, 14, 5).getTime(); // a Saturday
 const MINUTE = 60_000;
@@ -60,5 +60,5 @@ test.each([
   [10_080 * MINUTE, "days"],
 ])("the calendar for a job that runs every %d ms uses %s as its unit", (every, unit) => {
   const runs = Array.from({ length: 100 }, (_, index) => run(NOW - index * every, "succeeded"));
-  expect(chooseUnit(runs, NOW)).toBe(unit);
+  expect(chooseCalendarUnit(runs, NOW)).toBe(unit);
 });

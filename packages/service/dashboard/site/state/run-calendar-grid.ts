@@ -1,4 +1,4 @@
-import { dueAt, findWorstState, type Run, type RunState } from "./job-run-status.ts";
+import { findWorstState, type Run, type RunState, runDueTime } from "./job-run-status.ts";
 
 /** Groups runs by minute, hour or day, in the browser's time zone. */
 
@@ -21,15 +21,15 @@ export interface Calendar {
   readonly olderRunCount: number;
 }
 
-const MINUTE = 60_000;
-const HALF_HOUR = 30 * MINUTE;
-const DAY = 86_400_000;
+const MINUTE_MS = 60_000;
+const HALF_HOUR_MS = 30 * MINUTE_MS;
+const DAY_MS = 86_400_000;
 
-const createFormat = (options: Intl.DateTimeFormatOptions) =>
+const createDateFormatter = (options: Intl.DateTimeFormatOptions) =>
   new Intl.DateTimeFormat("en-GB", options).format;
-const formatDate = createFormat({ weekday: "short", day: "numeric", month: "short" });
-const formatMonth = createFormat({ month: "short" });
-const formatTime = createFormat({ hour: "2-digit", minute: "2-digit" });
+const formatDate = createDateFormatter({ weekday: "short", day: "numeric", month: "short" });
+const formatMonth = createDateFormatter({ month: "short" });
+const formatTime = createDateFormatter({ hour: "2-digit", minute: "2-digit" });
 
 interface GridLayout {
   readonly rows: number;
@@ -49,15 +49,16 @@ const GRID_LAYOUTS: Readonly<Record<CalendarUnit, GridLayout>> = {
   minutes: {
     rows: 8,
     columns: 30,
-    from: (endTime, row, column) => (Math.floor(endTime / HALF_HOUR) - 7 + row) * HALF_HOUR + column * MINUTE,
+    from: (endTime, row, column) =>
+      (Math.floor(endTime / HALF_HOUR_MS) - 7 + row) * HALF_HOUR_MS + column * MINUTE_MS,
     rowLabel: formatTime,
     columnLabel: (column) => (column % 10 === 0 ? `+${column} min` : ""),
   },
   hours: {
     rows: 7,
     columns: 24,
-    from: (endTime, row, column) => localTime(endTime, row - 6, column),
-    rowLabel: createFormat({ weekday: "short", day: "numeric" }),
+    from: (endTime, row, column) => localTimeAtOffset(endTime, row - 6, column),
+    rowLabel: createDateFormatter({ weekday: "short", day: "numeric" }),
     columnLabel: (column) => (column % 6 === 0 ? `${String(column).padStart(2, "0")}:00` : ""),
   },
   days: {
@@ -65,23 +66,24 @@ const GRID_LAYOUTS: Readonly<Record<CalendarUnit, GridLayout>> = {
     columns: 26,
     from(endTime, row, column) {
       const daysSinceMonday = (new Date(endTime).getDay() + 6) % 7;
-      return localTime(endTime, row - daysSinceMonday - 7 * (25 - column));
+      return localTimeAtOffset(endTime, row - daysSinceMonday - 7 * (25 - column));
     },
-    rowLabel: createFormat({ weekday: "short" }),
+    rowLabel: createDateFormatter({ weekday: "short" }),
     // Label the week in which a month starts.
-    columnLabel: (_, sunday) => (new Date(sunday).getDate() <= 7 ? formatMonth(sunday) : ""),
+    columnLabel: (_, sundayTimestamp) =>
+      new Date(sundayTimestamp).getDate() <= 7 ? formatMonth(sundayTimestamp) : "",
   },
 };
 
 export function buildCalendar(runs: readonly Run[], unit: CalendarUnit, now: number): Calendar {
   const { rows, columns, from, rowLabel, columnLabel } = GRID_LAYOUTS[unit];
   // An occurrence can run slightly before its scheduled time.
-  const endTime = Math.max(now, ...runs.map(dueAt));
+  const endTime = Math.max(now, ...runs.map(runDueTime));
   const slots = Array.from({ length: rows * columns }, (_, index) => {
     const [row, column] = [Math.floor(index / columns), index % columns];
     return { row, column, from: from(endTime, row, column) };
   }).sort((a, b) => a.from - b.from);
-  const runsBySlot = Map.groupBy(runs, (run) => slots.findLast((slot) => slot.from <= dueAt(run)));
+  const runsBySlot = Map.groupBy(runs, (run) => slots.findLast((slot) => slot.from <= runDueTime(run)));
   return {
     columns,
     columnLabels: Array.from({ length: columns }, (_, column) =>
@@ -97,7 +99,7 @@ export function buildCalendar(runs: readonly Run[], unit: CalendarUnit, now: num
 }
 
 /** Returns the smallest unit that can show most of the runs. */
-export function chooseUnit(runs: readonly Run[], now: number): CalendarUnit {
+export function chooseCalendarUnit(runs: readonly Run[], now: number): CalendarUnit {
   const fitsMostRuns = (unit: CalendarUnit) => buildCalendar(runs, unit, now).olderRunCount * 4 < runs.length;
   return fitsMostRuns("minutes") ? "minutes" : fitsMostRuns("hours") ? "hours" : "days";
 }
@@ -110,12 +112,12 @@ export function formatSlotTime(unit: CalendarUnit, slotStart: number): string {
 export const ARROW_KEY_STEPS_MS: Readonly<
   Record<CalendarUnit, { readonly right: number; readonly down: number }>
 > = {
-  minutes: { right: MINUTE, down: HALF_HOUR },
-  hours: { right: 60 * MINUTE, down: DAY },
-  days: { right: 7 * DAY, down: DAY },
+  minutes: { right: MINUTE_MS, down: HALF_HOUR_MS },
+  hours: { right: 60 * MINUTE_MS, down: DAY_MS },
+  days: { right: 7 * DAY_MS, down: DAY_MS },
 };
 
-function localTime(timestamp: number, dayOffset: number, hour = 0): number {
+function localTimeAtOffset(timestamp: number, dayOffset: number, hour = 0): number {
   const localDate = new Date(timestamp);
   return new Date(
     localDate.getFullYear(),

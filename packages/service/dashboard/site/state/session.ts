@@ -7,7 +7,7 @@ import { Api, ApiError, type Credentials } from "../api/client.ts";
 /** There is no list of tenants, so the operator enters the name. */
 export const TENANT_PATTERN = "[a-z0-9](?:[a-z0-9\\-]{0,30}[a-z0-9])?";
 const STORAGE_KEY = "holdfast.session";
-const MAX_RETRY_MS = 10_000;
+const MAX_RETRY_DELAY_MS = 10_000;
 
 export interface Session {
   readonly api: Api;
@@ -87,7 +87,7 @@ export async function restoreSession(failureCount = 0): Promise<void> {
     if (!areCredentialsCurrent()) return;
     if (error.isRejection) return signOut(error.message);
     outageError.value = error;
-    const delayMs = error.retryAfterMs ?? Math.min(MAX_RETRY_MS, 1000 * 2 ** failureCount);
+    const delayMs = error.retryAfterMs ?? Math.min(MAX_RETRY_DELAY_MS, 1000 * 2 ** failureCount);
     setTimeout(() => void restoreSession(failureCount + 1), delayMs);
   }
 }

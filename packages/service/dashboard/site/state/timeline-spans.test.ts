@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { InspectionBody, LockEventBody } from "../../../protocol/index.ts";
-import { buildLanes, buildSpans, describeEventCounts, groupEventRows } from "./timeline-spans.ts";
+import { assignSpansToLanes, buildSpans, describeEventCounts, groupEventRows } from "./timeline-spans.ts";
 
 let last = 0;
 const event = (
@@ -108,7 +108,7 @@ test("buildSpans includes current holders and waiters that have no recorded even
   ]);
 });
 
-test("buildLanes puts overlapping spans in separate lanes and reuses a lane for later spans", () => {
+test("assignSpansToLanes puts overlapping spans in separate lanes and reuses a lane for later spans", () => {
   const spans = buildSpans(
     [
       event(10, "acquired", "x"),
@@ -120,7 +120,10 @@ test("buildLanes puts overlapping spans in separate lanes and reuses a lane for 
     ],
     null,
   );
-  expect(buildLanes(spans, 100).map((lane) => lane.map(({ hash }) => hash))).toEqual([["x", "z"], ["y"]]);
+  expect(assignSpansToLanes(spans, 100).map((lane) => lane.map(({ hash }) => hash))).toEqual([
+    ["x", "z"],
+    ["y"],
+  ]);
 });
 
 test("groupEventRows groups consecutive queue events, and gives acquired and lost events their own rows", () => {

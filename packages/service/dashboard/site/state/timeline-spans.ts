@@ -3,7 +3,7 @@ import type { InspectionBody, LockEventBody } from "../../../protocol/index.ts";
 const END_EVENT_TYPES = ["released", "expired", "lost", "broken", "timed-out", "withdrawn"] as const;
 
 /** One acquisition attempt: its wait, hold, and outcome so far. */
-export interface Span {
+export interface AttemptSpan {
   readonly hash: string;
   mode: string;
   actor: string;
@@ -25,11 +25,14 @@ type SpanEvent = Omit<LockEventBody, "id" | "name">;
  * Builds spans from the events, which only cover requests through the service. The inspection adds current holders and
  * waiters that bypassed the service.
  */
-export function buildSpans(events: readonly LockEventBody[], inspection: InspectionBody | null): Span[] {
-  const currentEvents = eventsFromInspection(inspection);
-  const spansByHolder = new Map<string, Span>();
-  const pastSpans: Span[] = [];
-  for (const event of [...events, ...currentEvents]) {
+export function buildSpans(
+  events: readonly LockEventBody[],
+  inspection: InspectionBody | null,
+): AttemptSpan[] {
+  const inspectionEvents = eventsFromInspection(inspection);
+  const spansByHolder = new Map<string, AttemptSpan>();
+  const pastSpans: AttemptSpan[] = [];
+  for (const event of [...events, ...inspectionEvents]) {
     if (event.type === "broken" && event.holder === undefined) {
       for (const span of spansByHolder.values()) if (span.heldFrom !== undefined) endSpan(span, event);
       continue;
@@ -49,7 +52,7 @@ export function buildSpans(events: readonly LockEventBody[], inspection: Inspect
   const allSpans = [...pastSpans, ...spansByHolder.values()];
   if (inspection !== null)
     for (const span of allSpans) {
-      const isStillActive = currentEvents.some(({ holder }) => holder === span.hash);
+      const isStillActive = inspectionEvents.some(({ holder }) => holder === span.hash);
       if (span.endedAt !== undefined || isStillActive || spanStartTime(span) >= inspection.asOf) continue;
       span.endedAt = inspection.asOf;
       if (span.heldFrom !== undefined) span.ending = "expired";
@@ -76,28 +79,28 @@ function eventsFromInspection(inspection: InspectionBody | null): SpanEvent[] {
  * Ends each hold no later than the start of the next conflicting hold. They could otherwise appear to overlap, because
  * releases are recorded late and crashes aren't reported.
  */
-function trimOverlappingHolds(spans: readonly Span[]): void {
+function trimOverlappingHolds(spans: readonly AttemptSpan[]): void {
   const holdSpans = spans.filter(({ heldFrom, fence }) => heldFrom !== undefined && fence !== undefined);
   holdSpans.sort((a, b) => (b.fence ?? 0) - (a.fence ?? 0));
-  let nextHoldAt = Number.POSITIVE_INFINITY;
-  let nextExclusiveAt = Number.POSITIVE_INFINITY;
+  let nextHoldStartsAt = Number.POSITIVE_INFINITY;
+  let nextExclusiveStartsAt = Number.POSITIVE_INFINITY;
   for (const span of holdSpans) {
     const { heldFrom = 0, exclusiveFrom = Number.POSITIVE_INFINITY } = span;
-    const nextConflictAt = span.mode === "shared" ? nextExclusiveAt : nextHoldAt;
+    const nextConflictAt = span.mode === "shared" ? nextExclusiveStartsAt : nextHoldStartsAt;
     if (nextConflictAt < (span.endedAt ?? Number.POSITIVE_INFINITY)) {
       span.endedAt = Math.max(heldFrom, nextConflictAt);
       span.ending ??= "expired";
     }
-    nextHoldAt = Math.min(nextHoldAt, heldFrom);
-    nextExclusiveAt = Math.min(nextExclusiveAt, exclusiveFrom);
+    nextHoldStartsAt = Math.min(nextHoldStartsAt, heldFrom);
+    nextExclusiveStartsAt = Math.min(nextExclusiveStartsAt, exclusiveFrom);
   }
 }
 
-export function spanStartTime(span: Span): number {
+export function spanStartTime(span: AttemptSpan): number {
   return span.waitedFrom ?? span.heldFrom ?? span.endedAt ?? 0;
 }
 
-function applyEvent(span: Span, event: SpanEvent): void {
+function applyEvent(span: AttemptSpan, event: SpanEvent): void {
   if (event.fence !== undefined) span.fence = event.fence;
   switch (event.type) {
     case "queued":
@@ -116,42 +119,42 @@ function applyEvent(span: Span, event: SpanEvent): void {
 }
 
 /** Unknown event types from newer versions don't end a span. */
-function isEndEventType(type: string): type is NonNullable<Span["ending"]> {
+function isEndEventType(type: string): type is NonNullable<AttemptSpan["ending"]> {
   return (END_EVENT_TYPES as readonly string[]).includes(type);
 }
 
-function endSpan(span: Span, event: SpanEvent): void {
+function endSpan(span: AttemptSpan, event: SpanEvent): void {
   const { type } = event;
   if (span.endedAt !== undefined || !isEndEventType(type)) return;
   span.endedAt = event.at;
   span.ending = type;
   if (event.reason !== undefined) span.reason = event.reason;
-  const gaveUp = type === "timed-out" || type === "withdrawn";
-  if (gaveUp) span.waitedFrom ??= event.at - (event.waitedMs ?? 0);
+  const hasWaiterGivenUp = type === "timed-out" || type === "withdrawn";
+  if (hasWaiterGivenUp) span.waitedFrom ??= event.at - (event.waitedMs ?? 0);
   else span.heldFrom ??= event.at - (event.heldMs ?? 0);
 }
 
-export function buildLanes(spans: readonly Span[], now: number): Span[][] {
-  const lanes: Span[][] = [];
-  const laneFreeAt: number[] = [];
+export function assignSpansToLanes(spans: readonly AttemptSpan[], now: number): AttemptSpan[][] {
+  const lanes: AttemptSpan[][] = [];
+  const laneEndTimes: number[] = [];
   for (const span of spans) {
-    const freeLaneIndex = laneFreeAt.findIndex((freeAt) => freeAt <= spanStartTime(span));
+    const freeLaneIndex = laneEndTimes.findIndex((laneEndTime) => laneEndTime <= spanStartTime(span));
     const laneIndex = freeLaneIndex === -1 ? lanes.length : freeLaneIndex;
     const laneSpans = lanes[laneIndex] ?? [];
     laneSpans.push(span);
     lanes[laneIndex] = laneSpans;
-    laneFreeAt[laneIndex] = span.endedAt ?? now + 1;
+    laneEndTimes[laneIndex] = span.endedAt ?? now + 1;
   }
   return lanes;
 }
 
 /** One event, or consecutive waiter events, newest first. */
-export type EventRow = readonly [LockEventBody, ...LockEventBody[]];
+export type EventGroupRow = readonly [LockEventBody, ...LockEventBody[]];
 
 const WAITER_EVENT_TYPES = new Set<LockEventBody["type"]>(["queued", "timed-out", "withdrawn"]);
 
 /** Collapses consecutive waiter events into one row, so a long queue doesn't hide who held the lock. */
-export function groupEventRows(events: readonly LockEventBody[]): EventRow[] {
+export function groupEventRows(events: readonly LockEventBody[]): EventGroupRow[] {
   const rows: [LockEventBody, ...LockEventBody[]][] = [];
   for (const event of events.toReversed()) {
     const lastRow = rows.at(-1);
@@ -167,7 +170,7 @@ export function groupEventRows(events: readonly LockEventBody[]): EventRow[] {
 }
 
 /** For example, `23 queued, 4 timed-out`. */
-export function describeEventCounts(row: EventRow): string {
+export function describeEventCounts(row: EventGroupRow): string {
   const countsByType = new Map<string, number>();
   for (const { type } of row) countsByType.set(type, (countsByType.get(type) ?? 0) + 1);
   return [...countsByType].map(([type, count]) => `${count} ${type}`).join(", ");

@@ -14,7 +14,12 @@ import { type Run, runDurationMs } from "../state/job-run-status.ts";
 import { type JobDetails, loadJob } from "../state/load-jobs.ts";
 import { usePoller } from "../state/poller.ts";
 import { linkTo } from "../state/route.ts";
-import { buildCalendar, type CalendarUnit, chooseUnit, formatSlotTime } from "../state/run-calendar-grid.ts";
+import {
+  buildCalendar,
+  type CalendarUnit,
+  chooseCalendarUnit,
+  formatSlotTime,
+} from "../state/run-calendar-grid.ts";
 import type { Session } from "../state/session.ts";
 
 const POLL_OPTIONS = { pollIntervalMs: 10_000, minIntervalMs: 2000 };
@@ -25,7 +30,7 @@ const UNIT_OPTIONS = [
 ] as const;
 
 export function JobView({ session, name }: { session: Session; name: string }) {
-  const history = usePoller<JobDetails>([session, name], POLL_OPTIONS, (signal) =>
+  const historyQuery = usePoller<JobDetails>([session, name], POLL_OPTIONS, (signal) =>
     loadJob(session.api, name, signal),
   );
   return (
@@ -38,7 +43,7 @@ export function JobView({ session, name }: { session: Session; name: string }) {
           <SafeText value={name} title={false} />
         </PageTitle>
       </div>
-      <QueryResult from={history}>
+      <QueryResult from={historyQuery}>
         {(data) => (
           <>
             {data.runs.length === 0 ? (
@@ -85,9 +90,9 @@ function JobSummary({ history, name }: { history: JobDetails; name: string }) {
 function RunHistory({ runs, session }: { runs: readonly Run[]; session: Session }) {
   const selectedUnit = useSignal<CalendarUnit | null>(null);
   const selectedSlotStart = useSignal<number | null>(null);
-  const unit = selectedUnit.value ?? chooseUnit(runs, now.value);
+  const unit = selectedUnit.value ?? chooseCalendarUnit(runs, now.value);
   const calendar = buildCalendar(runs, unit, now.value);
-  const slot = calendar.slots.find(({ from }) => from === selectedSlotStart.value);
+  const selectedSlot = calendar.slots.find(({ from }) => from === selectedSlotStart.value);
   const selectSlot = (slotStart: number | null) => (selectedSlotStart.value = slotStart);
   return (
     <>
@@ -110,7 +115,7 @@ function RunHistory({ runs, session }: { runs: readonly Run[]; session: Session 
           <RunCalendar
             calendar={calendar}
             unit={unit}
-            selectedSlotStart={slot?.from ?? null}
+            selectedSlotStart={selectedSlot?.from ?? null}
             onChoose={selectSlot}
           />
         )}
@@ -128,14 +133,16 @@ function RunHistory({ runs, session }: { runs: readonly Run[]; session: Session 
       )}
       <section class="card" aria-labelledby="runs">
         <div class="card-head">
-          <h2 id="runs">{slot === undefined ? "Runs" : `Runs for ${formatSlotTime(unit, slot.from)}`}</h2>
-          {slot !== undefined && (
+          <h2 id="runs">
+            {selectedSlot === undefined ? "Runs" : `Runs for ${formatSlotTime(unit, selectedSlot.from)}`}
+          </h2>
+          {selectedSlot !== undefined && (
             <button type="button" onClick={() => selectSlot(null)}>
               Show all {runs.length}
             </button>
           )}
         </div>
-        <RunTable runs={slot?.runs ?? runs} session={session} />
+        <RunTable runs={selectedSlot?.runs ?? runs} session={session} />
       </section>
     </>
   );
@@ -153,10 +160,10 @@ function RunDurationChart({ runs }: { runs: readonly Run[] }) {
     endedRuns[0]?.run.startedAt,
     endedRuns.at(-1)?.run.startedAt,
   ];
-  const marginMs = Math.max(5000, (lastStartedAt - firstStartedAt) * 0.03);
-  const [chartStart, chartEnd] = [firstStartedAt - marginMs, lastStartedAt + marginMs];
+  const chartPaddingMs = Math.max(5000, (lastStartedAt - firstStartedAt) * 0.03);
+  const [chartStart, chartEnd] = [firstStartedAt - chartPaddingMs, lastStartedAt + chartPaddingMs];
   // Draw failures last so successes don't cover them.
-  const successRank = ({ run }: EndedRun) => Number(run.state === "succeeded");
+  const drawOrderRank = ({ run }: EndedRun) => Number(run.state === "succeeded");
   return (
     <Chart
       label={summarizeDurations(endedRuns)}
@@ -165,7 +172,7 @@ function RunDurationChart({ runs }: { runs: readonly Run[] }) {
       yAxis={{ max: maxDurationMs, format: formatDuration }}
     >
       {endedRuns
-        .toSorted((a, b) => successRank(b) - successRank(a))
+        .toSorted((a, b) => drawOrderRank(b) - drawOrderRank(a))
         .map(({ run, ms }) => (
           <span
             class="ran"

@@ -4,7 +4,7 @@ import { JobTable } from "../components/job-table.tsx";
 import { Pager, SearchField, usePagination } from "../components/list-controls.tsx";
 import { RunAgainDialog } from "../components/run-again-dialog.tsx";
 import { EmptyState, PageTitle, QueryResult } from "../components/ui-primitives.tsx";
-import { listFailures, type Run } from "../state/job-run-status.ts";
+import { listFailedRuns, type Run } from "../state/job-run-status.ts";
 import { type JobList, loadJobs } from "../state/load-jobs.ts";
 import { usePoller } from "../state/poller.ts";
 import { viewParams } from "../state/route.ts";
@@ -23,7 +23,7 @@ export function JobsView({ session }: { session: Session }) {
   const runsToRerun = useSignal<readonly Run[] | null>(null);
   // Only each job's latest failure. The job page lists the rest.
   const failedRuns = session.canAdminister
-    ? (jobsQuery.data.value?.rows ?? []).flatMap(({ runs }) => listFailures(runs).slice(0, 1))
+    ? (jobsQuery.data.value?.rows ?? []).flatMap(({ runs }) => listFailedRuns(runs).slice(0, 1))
     : [];
   return (
     <>

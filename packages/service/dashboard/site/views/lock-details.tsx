@@ -1,14 +1,14 @@
-import { candidateKeys, keyFromLockName } from "@holdfast/sdk/internal";
+import { candidateOnceKeys, keyFromLockName } from "@holdfast/sdk/internal";
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
 import type { HistoryBody, InspectionBody, LockEventBody } from "../../../protocol/index.ts";
-import { buildPath } from "../api/client.ts";
+import { buildResourcePath } from "../api/client.ts";
 import { ForceReleaseDialog } from "../components/force-release-dialog.tsx";
 import { formatCount, pluralize } from "../components/formatters.ts";
 import { HolderList, WaiterList } from "../components/holders-and-waiters.tsx";
 import { EventList } from "../components/lock-event-list.tsx";
 import { Timeline } from "../components/lock-timeline.tsx";
-import { OnceKeys } from "../components/once-key-cards.tsx";
+import { OnceKeyList } from "../components/once-key-cards.tsx";
 import { NodeVotes } from "../components/quorum-nodes.tsx";
 import { StatusLabel } from "../components/status-icons.tsx";
 import { FencingToken, KindLabel } from "../components/time-and-lock-labels.tsx";
@@ -22,12 +22,22 @@ type Holder = InspectionBody["holders"][number];
 
 const POLL_OPTIONS = { pollIntervalMs: 5000, minIntervalMs: 400 };
 /** Loads the history without polling, because later events arrive on the stream. */
-const NO_POLLING = { pollIntervalMs: Number.POSITIVE_INFINITY, minIntervalMs: 0 };
+const LOAD_ONCE_OPTIONS = { pollIntervalMs: Number.POSITIVE_INFINITY, minIntervalMs: 0 };
 const MAX_EVENTS = 500;
 
 export function LockView({ session, name }: { session: Session; name: string }) {
-  const inspectionQuery = useQuery<InspectionBody>(session, buildPath("locks", name), {}, POLL_OPTIONS);
-  const historyQuery = useQuery<HistoryBody>(session, "/v1/history", { name, limit: MAX_EVENTS }, NO_POLLING);
+  const inspectionQuery = useQuery<InspectionBody>(
+    session,
+    buildResourcePath("locks", name),
+    {},
+    POLL_OPTIONS,
+  );
+  const historyQuery = useQuery<HistoryBody>(
+    session,
+    "/v1/history",
+    { name, limit: MAX_EVENTS },
+    LOAD_ONCE_OPTIONS,
+  );
   const liveEvents = useSignal<readonly LockEventBody[]>([]);
   useEffect(
     () =>
@@ -46,12 +56,12 @@ export function LockView({ session, name }: { session: Session; name: string }) 
     [],
   );
   // An event can appear in both the history and the stream, so deduplicate by ID.
-  const eventEntries = [...(historyQuery.data.value?.events ?? []), ...liveEvents.value].map(
+  const idEventPairs = [...(historyQuery.data.value?.events ?? []), ...liveEvents.value].map(
     (event) => [event.id, event] as const,
   );
-  const events = [...new Map(eventEntries).values()].sort(compareEventsByTime).slice(-MAX_EVENTS);
-  const releaseTarget = useSignal<{ readonly holder?: Holder } | null>(null);
-  const resultText = useSignal("");
+  const events = [...new Map(idEventPairs).values()].sort(compareEventsByTime).slice(-MAX_EVENTS);
+  const forceReleaseSelection = useSignal<{ readonly holder?: Holder } | null>(null);
+  const forceReleaseMessage = useSignal("");
   const lock = inspectionQuery.data.value;
   return (
     <>
@@ -68,20 +78,20 @@ export function LockView({ session, name }: { session: Session; name: string }) 
             class="danger"
             disabled={!lock.held}
             title={lock.held ? undefined : "This lock isn't held"}
-            onClick={() => (releaseTarget.value = {})}
+            onClick={() => (forceReleaseSelection.value = {})}
           >
             Force release…
           </button>
         )}
       </div>
       <p class="said" role="status">
-        {resultText.value}
+        {forceReleaseMessage.value}
       </p>
       <QueryResult from={inspectionQuery}>
         {(lock) => (
           <>
             {mayBeOnceKey(lock) && (
-              <OnceKeys session={session} keys={candidateKeys(name)} version={lock.held} />
+              <OnceKeyList session={session} keys={candidateOnceKeys(name)} version={lock.held} />
             )}
             <LockSummary lock={lock} />
             <div class="lock-now">
@@ -94,7 +104,7 @@ export function LockView({ session, name }: { session: Session; name: string }) 
                     holders={lock.holders}
                     onRelease={
                       session.canAdminister && lock.holders.length > 1
-                        ? (holder) => (releaseTarget.value = { holder })
+                        ? (holder) => (forceReleaseSelection.value = { holder })
                         : undefined
                     }
                   />
@@ -116,15 +126,15 @@ export function LockView({ session, name }: { session: Session; name: string }) 
           </>
         )}
       </QueryResult>
-      {releaseTarget.value !== null && lock !== null && (
+      {forceReleaseSelection.value !== null && lock !== null && (
         <ForceReleaseDialog
           session={session}
           lock={lock}
-          holder={releaseTarget.value.holder}
-          onClose={() => (releaseTarget.value = null)}
+          holder={forceReleaseSelection.value.holder}
+          onClose={() => (forceReleaseSelection.value = null)}
           onReleased={(text) => {
-            releaseTarget.value = null;
-            resultText.value = text;
+            forceReleaseSelection.value = null;
+            forceReleaseMessage.value = text;
             inspectionQuery.poke();
           }}
         />
@@ -143,9 +153,9 @@ function mayBeOnceKey({ name, kind }: InspectionBody): boolean {
 
 /** Stale waiters are only counted among the first 100, because the rest have no details. */
 function describeQueue({ waiting, waiters }: InspectionBody): string {
-  const staleCount = waiters.filter((waiter) => waiter.gone).length;
+  const staleWaiterCount = waiters.filter((waiter) => waiter.gone).length;
   if (waiting === 0) return "empty";
-  return `${pluralize(waiting - staleCount, "waiter")}${staleCount === 0 ? "" : `, plus ${formatCount(staleCount)} stale`}`;
+  return `${pluralize(waiting - staleWaiterCount, "waiter")}${staleWaiterCount === 0 ? "" : `, plus ${formatCount(staleWaiterCount)} stale`}`;
 }
 
 function LockSummary({ lock }: { lock: InspectionBody }) {

@@ -1,13 +1,13 @@
-import { candidateKeys } from "@holdfast/sdk/internal";
+import { candidateOnceKeys } from "@holdfast/sdk/internal";
 import { useEffect } from "preact/hooks";
 import type { LockPageBody } from "../../../protocol/index.ts";
 import { formatCount, pluralize } from "../components/formatters.ts";
 import { HolderHistory } from "../components/holder-history.tsx";
 import { Pager, SearchField, usePagination } from "../components/list-controls.tsx";
 import { LockTable, SORT_KEYS, type SortKey } from "../components/lock-table.tsx";
-import { OnceKeys } from "../components/once-key-cards.tsx";
+import { OnceKeyList } from "../components/once-key-cards.tsx";
 import { ProblemsPanel } from "../components/problems-panel.tsx";
-import { FreshnessNotice } from "../components/stale-list-notice.tsx";
+import { StaleListNotice } from "../components/stale-list-notice.tsx";
 import { EmptyState, PageTitle, QueryResult } from "../components/ui-primitives.tsx";
 import { SafeText } from "../components/untrusted-text.tsx";
 import { watchLockEvents } from "../state/lock-event-stream.ts";
@@ -46,7 +46,7 @@ export function LocksView({ session }: { session: Session }) {
     [session, prefix, locksQuery],
   );
 
-  const data = locksQuery.data.value;
+  const lockPage = locksQuery.data.value;
   return (
     <>
       <PageTitle>Locks</PageTitle>
@@ -81,7 +81,7 @@ export function LocksView({ session }: { session: Session }) {
       {!isFiltered(filter) && sort === "name" && pageCursor === undefined && (
         <ProblemsPanel session={session} />
       )}
-      {data !== null && <FreshnessNotice page={data} />}
+      {lockPage !== null && <StaleListNotice page={lockPage} />}
       <QueryResult from={locksQuery} rows={8}>
         {({ locks, complete = true }) =>
           locks.length === 0 ? (
@@ -91,15 +91,17 @@ export function LocksView({ session }: { session: Session }) {
           )
         }
       </QueryResult>
-      {data?.locks.length === 0 && <OnceKeys session={session} keys={candidateKeys(prefix || contains)} />}
+      {lockPage?.locks.length === 0 && (
+        <OnceKeyList session={session} keys={candidateOnceKeys(prefix || contains)} />
+      )}
       {holder !== "" && <HolderHistory session={session} holder={holder} />}
-      {data !== null && (
+      {lockPage !== null && (
         <footer class="table-foot">
           <p class="muted" aria-live="polite">
-            {(data.locks.length > 0 || pagination.before > 0) &&
-              summarizePage(data, contains !== "", pagination.before)}
+            {(lockPage.locks.length > 0 || pagination.before > 0) &&
+              summarizePage(lockPage, contains !== "", pagination.before)}
           </p>
-          <Pager pages={pagination} cursor={data.cursor} />
+          <Pager pages={pagination} cursor={lockPage.cursor} />
           <p class="muted small">
             Refreshes every 10 s while this tab is active. Events on these locks trigger a refresh sooner, at
             most every 2 s.

@@ -1,9 +1,9 @@
-import { candidateKeys, possibleOnceKeys } from "@holdfast/sdk/internal";
+import { candidateOnceKeys, possibleOnceKeys } from "@holdfast/sdk/internal";
 import { useSignal } from "@preact/signals";
 import { ApiError } from "../api/client.ts";
 import { useFormSubmit } from "../components/form-dialog.tsx";
 import { SearchField, ToggleGroup } from "../components/list-controls.tsx";
-import { OnceKeys } from "../components/once-key-cards.tsx";
+import { OnceKeyList } from "../components/once-key-cards.tsx";
 import { EmptyState, PageTitle } from "../components/ui-primitives.tsx";
 import { canReadOnceKey } from "../state/load-once-key.ts";
 import { setViewParams, viewParams } from "../state/route.ts";
@@ -46,7 +46,7 @@ function SearchByKey({ session }: { session: Session }) {
         />
       </search>
       {key !== "" && (
-        <SearchResults session={session} keys={candidateKeys(key)}>
+        <SearchResults session={session} keys={candidateOnceKeys(key)}>
           The key is new, expired, or cleared, so the next call will run. Keys used with isFirst aren't shown.
         </SearchResults>
       )}
@@ -118,8 +118,8 @@ function SearchResults({
       </EmptyState>
     );
   return (
-    <OnceKeys session={session} keys={keys}>
+    <OnceKeyList session={session} keys={keys}>
       <EmptyState title="Nothing is stored for this key.">{children}</EmptyState>
-    </OnceKeys>
+    </OnceKeyList>
   );
 }

@@ -54,7 +54,7 @@ interface MetricChartProps {
   readonly lines: readonly (readonly [
     label: string,
     color: Color,
-    getValue: (minute: MinuteStats) => number | undefined,
+    getValue: (minuteStats: MinuteStats) => number | undefined,
   ])[];
   /** Draws the first series as bars and formats values as integers. */
   readonly isCount?: true;
@@ -88,10 +88,14 @@ const METRIC_CHARTS: readonly MetricChartProps[] = [
 
 function OverviewCharts({ data }: { data: OverviewBody }) {
   const sumField = (field: "grants" | "contended" | "losses") =>
-    data.minutes.reduce((total, minute) => total + minute[field], 0);
-  const [grants, contended, losses] = [sumField("grants"), sumField("contended"), sumField("losses")];
+    data.minutes.reduce((total, minuteStats) => total + minuteStats[field], 0);
+  const [grantCount, contendedCount, lostLeaseCount] = [
+    sumField("grants"),
+    sumField("contended"),
+    sumField("losses"),
+  ];
   const worstWaitMs = Math.max(...data.minutes.map(({ waitP99Ms = -1 }) => waitP99Ms));
-  if (grants + contended + losses === 0)
+  if (grantCount + contendedCount + lostLeaseCount === 0)
     return (
       <EmptyState title="No locks were acquired in this period.">
         Only requests through this service are counted.
@@ -100,12 +104,14 @@ function OverviewCharts({ data }: { data: OverviewBody }) {
   return (
     <>
       <dl class="facts big">
-        <DetailItem name="Acquisitions">{formatCount(grants)}</DetailItem>
+        <DetailItem name="Acquisitions">{formatCount(grantCount)}</DetailItem>
         {/* `contended` includes unsuccessful waits, so it can exceed `grants`. */}
-        <DetailItem name="Contention">{formatPercent(contended / Math.max(grants, contended, 1))}</DetailItem>
+        <DetailItem name="Contention">
+          {formatPercent(contendedCount / Math.max(grantCount, contendedCount, 1))}
+        </DetailItem>
         <DetailItem name="Worst p99 wait">{worstWaitMs < 0 ? "–" : formatDuration(worstWaitMs)}</DetailItem>
         <DetailItem name="Lost leases">
-          <span data-tone={losses > 0 ? "bad" : undefined}>{formatCount(losses)}</span>
+          <span data-tone={lostLeaseCount > 0 ? "bad" : undefined}>{formatCount(lostLeaseCount)}</span>
         </DetailItem>
       </dl>
       {!data.complete && (
@@ -114,8 +120,8 @@ function OverviewCharts({ data }: { data: OverviewBody }) {
         </p>
       )}
       <div class="plots">
-        {METRIC_CHARTS.map((plot) => (
-          <MetricChart {...plot} minutes={data.minutes} key={plot.title} />
+        {METRIC_CHARTS.map((chartProps) => (
+          <MetricChart {...chartProps} minutes={data.minutes} key={chartProps.title} />
         ))}
       </div>
       <p class="muted small">Refreshes every 30 s while this tab is active.</p>
@@ -135,7 +141,10 @@ function MetricChart({
   const chartStart = minutes[0]?.at ?? 0;
   const minuteCount = minutes.length;
   const maxValue =
-    Math.max(1, ...lines.flatMap(([, , value]) => minutes.map((minute) => value(minute) ?? 0))) * 1.1;
+    Math.max(
+      1,
+      ...lines.flatMap(([, , getValue]) => minutes.map((minuteStats) => getValue(minuteStats) ?? 0)),
+    ) * 1.1;
   return (
     <figure class="plot card">
       <figcaption>
@@ -150,8 +159,8 @@ function MetricChart({
           preserveAspectRatio="none"
           aria-hidden="true"
         >
-          {lines.map(([label, color, value], index) => {
-            const values = minutes.map(value);
+          {lines.map(([label, color, getValue], index) => {
+            const values = minutes.map(getValue);
             const cssColor = `var(--${color})`;
             return isCount && index === 0 ? (
               <path key={label} d={barsPath(values)} fill={cssColor} stroke={cssColor} />
@@ -161,14 +170,14 @@ function MetricChart({
           })}
         </svg>
         <div class="minutes">
-          {minutes.map((minute, index) => (
+          {minutes.map((minuteStats, index) => (
             <span
               data-tip={[
-                formatTime(minute.at),
-                ...lines.map(([label, , value]) => `${label}: ${formatValue(value(minute))}`),
+                formatTime(minuteStats.at),
+                ...lines.map(([label, , getValue]) => `${label}: ${formatValue(getValue(minuteStats))}`),
               ].join("\n")}
               style={{ "--x": index / minuteCount }}
-              key={minute.at}
+              key={minuteStats.at}
             />
           ))}
         </div>
@@ -178,12 +187,12 @@ function MetricChart({
         {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be reachable by keyboard. */}
         <section class="scroll" tabIndex={0} aria-label={`${title}, as a table`}>
           <Table columns={["Minute", ...lines.map(([label]) => [label, "number"] as const)]}>
-            {minutes.map((minute) => (
-              <tr key={minute.at}>
-                <th scope="row">{formatTime(minute.at)}</th>
-                {lines.map(([label, , value]) => (
+            {minutes.map((minuteStats) => (
+              <tr key={minuteStats.at}>
+                <th scope="row">{formatTime(minuteStats.at)}</th>
+                {lines.map(([label, , getValue]) => (
                   <td class="number" key={label}>
-                    {formatValue(value(minute))}
+                    {formatValue(getValue(minuteStats))}
                   </td>
                 ))}
               </tr>

@@ -16,7 +16,7 @@ import {
   taskLock,
 } from "../../../../../packages/sdk/runs/commands/redis-key-names.ts";
 import type { CronCommands, Task } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
-import { namesTable } from "../../../../../packages/sdk/stores/memory/database/lock-names-table.ts";
+import { lockNamesTable } from "../../../../../packages/sdk/stores/memory/database/lock-names-table.ts";
 import { jobsTable } from "../../../../../packages/sdk/stores/memory/jobs/job-state.ts";
 import { historiesTable } from "../../../../../packages/sdk/stores/memory/jobs/run-history.ts";
 import { findTask } from "../../../../../packages/sdk/stores/memory/jobs/task-state.ts";
@@ -124,7 +124,7 @@ export class JobSequenceState {
     const locks = [jobLockName(JOB), ...this.tasks.map(taskLock)];
     deleteOnServer(this.sides, [
       ...this.tasks.flatMap((task) => (findTask(step, task) ? [] : taskKeys(NAMESPACE, task).slice(0, 1))),
-      ...locks.flatMap((name) => (namesTable(step).get(name) ? [] : `${NAMESPACE}:{${name}}`)),
+      ...locks.flatMap((name) => (lockNamesTable(step).get(name) ? [] : `${NAMESPACE}:{${name}}`)),
       ...(jobsTable(step).get(JOB) ? [] : [record, ...jobListKeys(NAMESPACE)]),
       ...(historiesTable(step).get(JOB) ? [] : history),
     ]);

@@ -2,7 +2,7 @@ import { listNamedLocks } from "../../../../../packages/sdk/core/commands/list-l
 import type { StoreCommands } from "../../../../../packages/sdk/core/commands/lock-commands.ts";
 import { lockCommands } from "../../../../../packages/sdk/core/commands/lock-scripts.ts";
 import { hasSubscriber } from "../../../../../packages/sdk/stores/memory/database/database.ts";
-import { namesTable } from "../../../../../packages/sdk/stores/memory/database/lock-names-table.ts";
+import { lockNamesTable } from "../../../../../packages/sdk/stores/memory/database/lock-names-table.ts";
 import {
   findLock,
   type Lock,
@@ -101,7 +101,7 @@ export class LockSequenceState {
     const { call } = this.sides;
     if (!call) return;
     const key = `${NAMESPACE}:{${name}}`;
-    const entry = namesTable(this.sides.step()).get(name);
+    const entry = lockNamesTable(this.sides.step()).get(name);
     assertSame(`whether ${name} is a latch`, entry?.kind === "latch", call("TYPE", key) === "hash");
     if (!entry) deleteOnServer(this.sides, call("KEYS", `${key}*`) as string[]);
   }
