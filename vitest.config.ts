@@ -28,7 +28,7 @@ const shared = {
   setupFiles: [
     "test/support/require-fresh-build.ts",
     "test/support/fast-check-seed.ts",
-    "test/support/retry-isolation-hook.ts",
+    "test/support/isolate-test-attempts-hook.ts",
   ],
   // These timeouts only catch hangs. Tests shouldn't fail for being slow.
   hookTimeout: 120_000,

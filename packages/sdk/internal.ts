@@ -8,11 +8,10 @@ export type { ServiceResponse } from "./client/transport/transport.ts";
 export { onAbort } from "./core/abort-signals.ts";
 export { MIN_TTL_MS, MODE_CHECK_FENCE } from "./core/argument-limits.ts";
 export { MAX_TIMER_MS, raceTimeout, sleep } from "./core/clock.ts";
-export { mutex, randomToken } from "./core/commands/attempt-types.ts";
+export { mutex, randomToken } from "./core/commands/acquire-attempt-fields.ts";
 export { listNames, scanKeys } from "./core/commands/list-keys.ts";
 export { listNamedLocks } from "./core/commands/list-locks.ts";
 export { ignoreUnreadable } from "./core/commands/lock-scripts.ts";
-export { hash, sameDigest, sha1, sha256 } from "./core/digest.ts";
 export { hasCode, REFUSAL_REASONS } from "./core/errors.ts";
 export { notify } from "./core/events.ts";
 export { INSPECT_LIMIT, toInspection } from "./core/kinds/lock-inspection.ts";
@@ -21,6 +20,7 @@ export { createCleanUp } from "./core/lease/orphan-cleanup.ts";
 export { buildLockKeys } from "./core/lock-names-and-keys.ts";
 export { parseUrl } from "./core/parse-url.ts";
 export { readVariable, variableNames } from "./core/platform-and-env.ts";
+export { hash, sameDigest, sha1, sha256 } from "./core/sha-hashes.ts";
 export { describeCloudflareError } from "./core/store/cloudflare-error.ts";
 export { isQueuedReply } from "./core/store/command-replies.ts";
 export {
@@ -41,15 +41,15 @@ export { NoStreamsError } from "./core/store/subscribe.ts";
 export { isTcpUrl } from "./core/store/validate-credentials.ts";
 export { checkKnown } from "./core/validate-arguments.ts";
 export { findNewFailures, jobExists, mayHaveMissedFailures } from "./cron/commands/job-list.ts";
-export { createJobOverview } from "./cron/commands/job-overview.ts";
+export { createJobOverview } from "./cron/commands/list-and-read-jobs.ts";
 export type { DeliveryOrigin } from "./cron/job/delivery-origin.ts";
 export { handleDelivery } from "./cron/job/handle-delivery.ts";
 export { manualOccurrence } from "./cron/schedule/occurrence.ts";
 export { allowedDelayMs } from "./cron/status/lateness-rules.ts";
+export { possibleOnceKeys } from "./http/derive-once-key.ts";
 export { type ExplainedKey, explainKey, type ReadableResult } from "./http/explain-idempotency-key.ts";
 export { bufferBody } from "./http/hono/buffer-request-body.ts";
 export { getMatchedRouterEntries } from "./http/hono/tracking/matched-route-entries.ts";
-export { possibleOnceKeys } from "./http/request-once-key.ts";
 export { mayBeRequestKey, summarizeResponse } from "./http/response-summary.ts";
 export { replayResponse, type StoredResponse } from "./http/stored-response.ts";
 export {
@@ -59,7 +59,7 @@ export {
   hasValidKeyLength,
   keyFromLockName,
   NOT_FORGOTTEN_MESSAGES,
-} from "./once/admin-key-actions.ts";
+} from "./once/admin-inspect-and-forget.ts";
 export { createBackendContext } from "./runs/client-context.ts";
 export type { DecodedJob } from "./runs/commands/decode-replies.ts";
 export { failedRunsKey, isTaskLock } from "./runs/commands/redis-key-names.ts";

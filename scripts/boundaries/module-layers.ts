@@ -33,7 +33,7 @@ export const MODULES: Readonly<Record<string, Module>> = {
   "sdk/runs": { uses: ["sdk/core"], layers: [".", "commands results", "client-context.ts", "attempt"] },
   "sdk/once": { uses: ["sdk/core", "sdk/runs"], layers: ["commands", "."] },
   "sdk/first": {
-    uses: ["sdk/core", "sdk/runs", "sdk/once/detect-missing-values.ts"],
+    uses: ["sdk/core", "sdk/runs", "sdk/once/detect-undefined-in-keys.ts"],
     layers: ["commands", "."],
   },
   "sdk/http": {
@@ -45,8 +45,8 @@ export const MODULES: Readonly<Record<string, Module>> = {
       "sdk/core",
       "sdk/runs",
       "sdk/once/index.ts",
-      "sdk/once/commands/standalone-key-commands.ts",
-      "sdk/once/detect-missing-values.ts",
+      "sdk/once/commands/key-record-commands.ts",
+      "sdk/once/detect-undefined-in-keys.ts",
     ],
     layers: [
       "schedule",

@@ -1,5 +1,5 @@
 import luaparse, { type Node, type Statement as SyntaxStatement } from "luaparse";
-import { expandForms } from "./inline-delimited-codecs.ts";
+import { expandForms } from "./generate-string-codecs.ts";
 import { type Reference, rangeOf, requiredModuleOf, resolveNames } from "./resolve-names.ts";
 
 /** A token without surrounding whitespace. Locals already have their short names. */

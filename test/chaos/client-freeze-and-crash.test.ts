@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from "vitest";
 import { realRedis } from "../../packages/dev/testing/node/index.ts";
 import { createGuard, type Locks } from "../../packages/sdk/core/index.ts";
-import { startChaosFixture } from "./support/fixture.ts";
+import { startChaosFixture } from "./support/redis-gateway-proxy-fixture.ts";
 import { startClientProcess } from "./support/start-client-process.ts";
 
 const PATIENCE = { timeout: 15_000, interval: 20 };

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from "vitest";
 import { realRedis } from "../../packages/dev/testing/node/index.ts";
 import type { Lease, Locks } from "../../packages/sdk/core/index.ts";
-import { type ChaosFixture, startChaosFixture } from "./support/fixture.ts";
+import { type ChaosFixture, startChaosFixture } from "./support/redis-gateway-proxy-fixture.ts";
 
 const PATIENCE = { timeout: 15_000, interval: 20 };
 const OUT_OF_MEMORY = { code: "refused", message: expect.stringContaining("out of memory") };

@@ -7,8 +7,8 @@ import {
   type NodeVote,
   quorumStore,
 } from "../../packages/sdk/core/index.ts";
-import { type ChaosFixture, startChaosFixture } from "./support/fixture.ts";
 import { HoldRecorder, type Load, startLoad } from "./support/lock-load-generator.ts";
+import { type ChaosFixture, startChaosFixture } from "./support/redis-gateway-proxy-fixture.ts";
 
 /** Long enough for renewals on a busy machine. New nodes wait this long before voting. */
 const MAX_TTL_MS = 3000;

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { startAlertsFixture } from "../service/alerts/fixture.ts";
+import { startAlertsFixture } from "../service/alerts/service-with-webhook-fixture.ts";
 import { onRealEngine } from "../support/fixture.ts";
 
 // Unlike redis-server, the virtual-time engine accepts transactions when full.

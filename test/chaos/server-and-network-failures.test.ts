@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from "vitest";
 import { realRedis } from "../../packages/dev/testing/node/index.ts";
 import { EventOrder } from "../support/event-order.ts";
-import { type ChaosFixture, startChaosFixture } from "./support/fixture.ts";
 import { HoldRecorder, startLoad } from "./support/lock-load-generator.ts";
+import { type ChaosFixture, startChaosFixture } from "./support/redis-gateway-proxy-fixture.ts";
 
 type Strike = (scene: ChaosFixture) => unknown;
 

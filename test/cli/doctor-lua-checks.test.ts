@@ -1,12 +1,12 @@
 import { globSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
+import { DUMP_PAYLOADS, keyTtlsCheck } from "../../packages/cli/doctor/checks/key-ttls.ts";
 import {
   isFirstDuplicateCheck,
   jobDuplicateCheck,
   onceDuplicateCheck,
-} from "../../packages/cli/doctor/checks/duplicate-suppression.ts";
-import { DUMP_PAYLOADS, keyTtlsCheck } from "../../packages/cli/doctor/checks/key-ttls.ts";
+} from "../../packages/cli/doctor/checks/run-once-deduplication.ts";
 import { scriptErrorsCheck } from "../../packages/cli/doctor/checks/script-errors.ts";
 import { scriptMemoryCheck } from "../../packages/cli/doctor/checks/script-memory.ts";
 import type { Check } from "../../packages/cli/doctor/checks-and-findings.ts";

@@ -1,7 +1,7 @@
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { describe, expect, it, vi } from "vitest";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
-import { matchesLock } from "../support/redis-request-keys.ts";
+import { matchesLock } from "../support/match-requests-by-lock.ts";
 import { setupCli, WAIT_OPTIONS } from "./cli.ts";
 
 onRealEngine("holdfast lock", (fixture) => {

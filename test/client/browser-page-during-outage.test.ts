@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { type WatchedLock, watchLocks } from "../../packages/sdk/client/index.ts";
-import { UseLockStore } from "../../packages/sdk/client/react/use-lock-store.ts";
+import { UseLockStore } from "../../packages/sdk/client/react/use-lock-external-store.ts";
 import type { AcquireOptions } from "../../packages/sdk/core/index.ts";
 import { ISSUER, signToken } from "./sign-jwt.ts";
 import { type RunningService, startService } from "./start-lock-service.ts";

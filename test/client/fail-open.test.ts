@@ -7,7 +7,7 @@ import {
   outcomeOf,
   QUOTA_ERROR,
   RATE_LIMITED_ERRORS,
-} from "../core/fail-open/helpers.ts";
+} from "../core/fail-open/outage-and-outcome-helpers.ts";
 import { serve } from "../support/http-server.ts";
 import { waitPastHourBoundary } from "../support/timing-tolerance.ts";
 import { KEY, startService } from "./start-lock-service.ts";

@@ -5,7 +5,7 @@ import { type Client, type ClientOptions, createClient } from "../../packages/sd
 import { createLocks, type LockEvent, restStore } from "../../packages/sdk/core/index.ts";
 import { type LockServiceOptions, lockService } from "../../packages/service/server/index.ts";
 import { serve } from "../support/http-server.ts";
-import { onAttemptFailure } from "../support/retry-isolation.ts";
+import { onAttemptFailure } from "../support/isolate-failed-test-attempts.ts";
 
 export const REDIS_TOKEN = "redis-token";
 export const KEY = "operator-key-for-tests";

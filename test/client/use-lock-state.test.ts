@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
-import { UseLockStore } from "../../packages/sdk/client/react/use-lock-store.ts";
+import { UseLockStore } from "../../packages/sdk/client/react/use-lock-external-store.ts";
 import { ISSUER, signToken } from "./sign-jwt.ts";
 import { type RunningService, startService } from "./start-lock-service.ts";
 

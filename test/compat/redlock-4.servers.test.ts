@@ -5,7 +5,7 @@ import { describe, expect, it, vi } from "vitest";
 import Facade from "../../packages/sdk/compat/redlock-4/index.ts";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { ioredisStore } from "../../packages/sdk/stores/redis/index.ts";
-import { describeWithSharedRedis, type SharedRedis } from "../support/shared-redis.ts";
+import { describeWithSharedRedis, type SharedRedis } from "../support/redis-for-compat-tests.ts";
 
 interface Options {
   readonly retryCount?: number;

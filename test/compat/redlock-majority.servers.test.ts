@@ -4,7 +4,11 @@ import Original from "redlock";
 import { beforeEach, describe, expect, it, vi } from "vitest";
 import Facade, { type ExecutionError, type Settings } from "../../packages/sdk/compat/redlock/index.ts";
 import { gate } from "../support/event-order.ts";
-import { describeWithSharedRedis, type SharedRedis, startSharedRedis } from "../support/shared-redis.ts";
+import {
+  describeWithSharedRedis,
+  type SharedRedis,
+  startSharedRedis,
+} from "../support/redis-for-compat-tests.ts";
 
 const quick = { retryCount: 0 };
 

@@ -6,7 +6,7 @@ import Facade, * as facade from "../../packages/sdk/compat/redlock/index.ts";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { ioredisStore } from "../../packages/sdk/stores/redis/index.ts";
 import { gate } from "../support/event-order.ts";
-import { describeWithSharedRedis, type SharedRedis } from "../support/shared-redis.ts";
+import { describeWithSharedRedis, type SharedRedis } from "../support/redis-for-compat-tests.ts";
 
 type Settings = Partial<facade.Settings>;
 

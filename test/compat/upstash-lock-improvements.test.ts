@@ -6,7 +6,7 @@ import { Lock, type LockSource } from "../../packages/sdk/compat/upstash-lock/in
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { upstashStore } from "../../packages/sdk/stores/upstash/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { matchesLock } from "../support/redis-request-keys.ts";
+import { matchesLock } from "../support/match-requests-by-lock.ts";
 
 const once = { attempts: 1, delay: 1 };
 const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));

@@ -9,7 +9,7 @@ import {
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { createLockManager } from "../../packages/sdk/web-locks/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { restOptions } from "./waiting/helpers.ts";
+import { restOptions } from "./waiting/waiter-and-queue-helpers.ts";
 
 type Work = (signal: AbortSignal) => Promise<void>;
 type Call = (locks: Locks, name: string, work: Work) => Promise<unknown>;

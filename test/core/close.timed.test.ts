@@ -10,7 +10,7 @@ import {
 import { createMutexes } from "../../packages/sdk/core/mutex/index.ts";
 import { namedLockCalls } from "../properties/client-call-fixtures.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { restOptions } from "./waiting/helpers.ts";
+import { restOptions } from "./waiting/waiter-and-queue-helpers.ts";
 
 onEveryEngine("locks.close()", (f) => {
   const inspect = (name: string) => f.client().locks.inspect(name);

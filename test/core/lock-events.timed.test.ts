@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import { createEmitter } from "../../packages/sdk/core/events.ts";
 import { type LockEvent, restStore } from "../../packages/sdk/core/index.ts";
 import { type Client, onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { matchesLock } from "../support/redis-request-keys.ts";
+import { matchesLock } from "../support/match-requests-by-lock.ts";
 import { STALL_MS } from "../support/timing-tolerance.ts";
 
 const PATIENCE = { timeout: 10_000, interval: 10 };

@@ -11,7 +11,7 @@ import {
 } from "../../packages/sdk/core/index.ts";
 import { type Client, onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { serve } from "../support/http-server.ts";
-import { keysOf } from "../support/redis-request-keys.ts";
+import { keysOf } from "../support/match-requests-by-lock.ts";
 
 const QUICK = { minDelayMs: 5, maxDelayMs: 20 };
 

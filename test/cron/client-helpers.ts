@@ -17,7 +17,7 @@ import {
 } from "../../packages/sdk/cron/index.ts";
 import { gate } from "../support/event-order.ts";
 import { disconnect, type Fixture, TOKEN } from "../support/fixture.ts";
-import { onAttemptFailure } from "../support/retry-isolation.ts";
+import { onAttemptFailure } from "../support/isolate-failed-test-attempts.ts";
 
 /** Creates a client with its own connection to the gateway, like a separate process. */
 export function cronClient(fixture: Fixture, options: Partial<Omit<CronOptions, "store">> = {}) {

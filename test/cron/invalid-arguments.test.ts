@@ -11,7 +11,11 @@ import {
   type OnceOptions,
   storeCommands,
 } from "../../packages/sdk/cron/index.ts";
-import { expectUsageRejection, expectUsageThrow, forbiddenFetch } from "../support/usage-errors.ts";
+import {
+  expectUsageRejection,
+  expectUsageThrow,
+  forbiddenFetch,
+} from "../support/invalid-argument-assertions.ts";
 
 // P12: misuse fails with a descriptive error before any request is sent.
 

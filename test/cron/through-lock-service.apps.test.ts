@@ -5,7 +5,7 @@ import { HoldfastError, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron, createCronOver, createOnceOver } from "../../packages/sdk/cron/index.ts";
 import { onceChannel } from "../../packages/sdk/runs/commands/redis-key-names.ts";
 import { KEY, type RunningService, startService } from "../client/start-lock-service.ts";
-import { delayed } from "../once/client-helpers.ts";
+import { delayed } from "../once/request-mode-helpers.ts";
 import { gate } from "../support/event-order.ts";
 
 // Runs jobs through the lock service, for handlers without the database token.

@@ -6,8 +6,8 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { installedPath, installPackage } from "../support/install-package.ts";
 import { type Block, blocksOf, examplesOf, librariesOf } from "./markdown-code-blocks.ts";
+import { CLOUDFLARE_PLUGIN, RUNNERS } from "./sample-app-test-runners.ts";
 import { snippetFileName, useSnippetRunner } from "./snippet-runner.ts";
-import { CLOUDFLARE_PLUGIN, RUNNERS } from "./test-runners.ts";
 
 // Compiles each page's code and linked examples, and runs its snippets. Each page gets a fresh folder with the packed
 // package and the libraries it tells readers to install.

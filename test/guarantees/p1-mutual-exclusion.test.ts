@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { manualClock } from "../../packages/dev/testing/index.ts";
 import { HoldfastError, LockLostError } from "../../packages/sdk/core/index.ts";
-import { eventually, readState } from "../core/waiting/helpers.ts";
+import { eventually, readState } from "../core/waiting/waiter-and-queue-helpers.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 
 const TTL_MS = 10_000;

@@ -10,9 +10,9 @@ import {
   type Locks,
   restStore,
 } from "../../packages/sdk/core/index.ts";
-import { eventually } from "../core/waiting/helpers.ts";
+import { eventually } from "../core/waiting/waiter-and-queue-helpers.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { keysOf } from "../support/redis-request-keys.ts";
+import { keysOf } from "../support/match-requests-by-lock.ts";
 
 const WRONG_TOKEN = "the-wrong-secret-token";
 const ATTEMPT = "attempt-id-of-the-caller";

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { HoldfastError } from "../../packages/sdk/core/index.ts";
 import { namedLockCalls } from "../properties/client-call-fixtures.ts";
 import { type Fixture, onEveryEngine } from "../support/fixture.ts";
-import { keysOf } from "../support/redis-request-keys.ts";
+import { keysOf } from "../support/match-requests-by-lock.ts";
 
 /** Data that another application may have stored under the same key. */
 const foreign: Record<string, (key: string) => string[]> = {

@@ -12,7 +12,11 @@ import {
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { ioredisStore, nodeRedisStore } from "../../packages/sdk/stores/redis/index.ts";
 import { upstashStore } from "../../packages/sdk/stores/upstash/index.ts";
-import { expectUsageRejection, expectUsageThrow, forbiddenFetch } from "../support/usage-errors.ts";
+import {
+  expectUsageRejection,
+  expectUsageThrow,
+  forbiddenFetch,
+} from "../support/invalid-argument-assertions.ts";
 
 const network = forbiddenFetch();
 const rest = { url: "https://example.upstash.io", token: "token", fetch: network.fetch };

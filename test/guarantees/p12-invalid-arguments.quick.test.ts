@@ -2,7 +2,11 @@ import { afterEach, expect, it } from "vitest";
 import { survey } from "../../packages/sdk/core/commands/index.ts";
 import { createGuard, createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { leaseJson } from "../properties/client-call-fixtures.ts";
-import { expectUsageRejection, expectUsageThrow, forbiddenFetch } from "../support/usage-errors.ts";
+import {
+  expectUsageRejection,
+  expectUsageThrow,
+  forbiddenFetch,
+} from "../support/invalid-argument-assertions.ts";
 
 // Checks validation errors. test/properties checks that each method rejects exactly the invalid arguments.
 

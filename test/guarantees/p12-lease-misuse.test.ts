@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
-import { expectUsageRejection } from "../support/usage-errors.ts";
+import { expectUsageRejection } from "../support/invalid-argument-assertions.ts";
 
 onEveryEngine("P12 leases", (f) => {
   it('repeated release() calls all return "released", and send no request once the lease is released', async () => {

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { RecordedRequest } from "../../packages/dev/testing/index.ts";
-import { createHeldLock, readState } from "../core/waiting/helpers.ts";
+import { createHeldLock, readState } from "../core/waiting/waiter-and-queue-helpers.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { recordExpiresAt } from "../support/redis-server-state.ts";
 

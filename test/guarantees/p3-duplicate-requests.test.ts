@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import type { RecordedRequest } from "../../packages/dev/testing/index.ts";
 import type { Lease } from "../../packages/sdk/core/index.ts";
-import { eventually, lastRequest, readState } from "../core/waiting/helpers.ts";
+import { eventually, lastRequest, readState } from "../core/waiting/waiter-and-queue-helpers.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { recordExpiresAt } from "../support/redis-server-state.ts";
 

@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
 import { HoldfastError, LockLostError } from "../../packages/sdk/core/index.ts";
-import { eventually, readState, scriptRequests } from "../core/waiting/helpers.ts";
+import { eventually, readState, scriptRequests } from "../core/waiting/waiter-and-queue-helpers.ts";
 import { EventOrder } from "../support/event-order.ts";
 import { type Client, onEveryEngine } from "../support/fixture.ts";
-import { matchesLock } from "../support/redis-request-keys.ts";
+import { matchesLock } from "../support/match-requests-by-lock.ts";
 import { STALL_MS } from "../support/timing-tolerance.ts";
 
 /** Long enough that a lock can't expire during a test, so a free lock was released. */

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import type { Lease, LockEvent, LockLostError } from "../../packages/sdk/core/index.ts";
 import { createTimerCountingClock } from "../../packages/sdk/core/test-clock.ts";
-import { eventually, WAIT_OPTIONS } from "../core/waiting/helpers.ts";
+import { eventually, WAIT_OPTIONS } from "../core/waiting/waiter-and-queue-helpers.ts";
 import { type Client, onEveryEngine } from "../support/fixture.ts";
 import { STALL_MS } from "../support/timing-tolerance.ts";
 

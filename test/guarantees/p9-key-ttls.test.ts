@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { enqueue, eventually, readState } from "../core/waiting/helpers.ts";
+import { enqueue, eventually, readState } from "../core/waiting/waiter-and-queue-helpers.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { lockRecordKey } from "../support/redis-server-state.ts";
 

@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import { watchListeners } from "../../packages/dev/testing/index.ts";
 import { HoldfastError } from "../../packages/sdk/core/index.ts";
 import { createTimerCountingClock } from "../../packages/sdk/core/test-clock.ts";
-import { eventually, untilWaiting, WAIT_OPTIONS } from "../core/waiting/helpers.ts";
+import { eventually, untilWaiting, WAIT_OPTIONS } from "../core/waiting/waiter-and-queue-helpers.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { STALL_MS } from "../support/timing-tolerance.ts";
 

@@ -10,7 +10,7 @@ import {
 import { type Attempt, type Cron, createCron } from "../../packages/sdk/cron/index.ts";
 import { idempotent } from "../../packages/sdk/http/index.ts";
 import { type Closable, createOnce, type Once } from "../../packages/sdk/once/index.ts";
-import { restOptions } from "../core/waiting/helpers.ts";
+import { restOptions } from "../core/waiting/waiter-and-queue-helpers.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 

@@ -4,7 +4,7 @@ import { storeCommands } from "../../packages/sdk/cron/commands/store-commands.t
 import { createOnce, createOnceOver } from "../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { throwing } from "../cron/client-helpers.ts";
-import { inBothRequestModes } from "./client-helpers.ts";
+import { inBothRequestModes } from "./request-mode-helpers.ts";
 
 inBothRequestModes("the stored state of a once() key", (connect, f) => {
   it("is reported by peek() as free, failed, running, or remembered", async () => {

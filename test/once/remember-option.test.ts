@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished, vi } from "vitest";
-import { delayed, inBothRequestModes } from "./client-helpers.ts";
+import { delayed, inBothRequestModes } from "./request-mode-helpers.ts";
 
 const onlySuccesses = { remember: ({ ok }: Response) => ok };
 const answer = (status: number) => () => new Response("text", { status, headers: { "x-reason": "early" } });

@@ -3,7 +3,7 @@ import type { OnceOptions } from "../../packages/sdk/once/index.ts";
 import { cronClient } from "../cron/client-helpers.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { delayed, inBothRequestModes } from "./client-helpers.ts";
+import { delayed, inBothRequestModes } from "./request-mode-helpers.ts";
 
 inBothRequestModes("once() sharing an outcome with waiting calls", (connect, f) => {
   function together<T>(key: string, fn: () => Promise<T>, options: OnceOptions<T>) {

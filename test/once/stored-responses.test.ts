@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { delayed, inBothRequestModes } from "./client-helpers.ts";
+import { delayed, inBothRequestModes } from "./request-mode-helpers.ts";
 
 inBothRequestModes("once() with a function that returns a Response", (connect, f) => {
   async function twice(create: () => Response | Promise<Response>, maxResultLength = 10_000) {

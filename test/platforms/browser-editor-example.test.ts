@@ -6,7 +6,7 @@ import { chromiumPath } from "../../scripts/system-packages.ts";
 import { startChromium } from "../support/chromium.ts";
 import type { RunningServer } from "../support/http-server.ts";
 import { startWorker } from "../support/start-built-worker.ts";
-import { examplePath, JWT_SETTINGS, startSite } from "./example-harness.ts";
+import { examplePath, JWT_SETTINGS, startSite } from "./start-example-apps.ts";
 
 // Runs the built examples/browser-tab in Chromium, with the lock service in workerd.
 

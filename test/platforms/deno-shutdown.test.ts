@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { createLocks, type Locks, restStore } from "../../packages/sdk/core/index.ts";
-import { type AppProcess, type Payments, startApp, startPayments } from "./example-harness.ts";
+import { type AppProcess, type Payments, startApp, startPayments } from "./start-example-apps.ts";
 
 const TOKEN = "test-token";
 

@@ -9,7 +9,7 @@ import { mockEnvironment } from "../docs/fault-injection/platform-mocks.ts";
 import { Caller } from "../docs/fault-injection/simulated-callers.ts";
 import { Shutdown } from "../docs/fault-injection/simulated-shutdown.ts";
 import { gate } from "../support/event-order.ts";
-import { examplePath } from "./example-harness.ts";
+import { examplePath } from "./start-example-apps.ts";
 
 // Failure paths that are specific to one sample. test/docs/fault-injection has the ones that all samples share.
 

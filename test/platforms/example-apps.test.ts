@@ -11,7 +11,7 @@ import {
   type Payments,
   startApp,
   startPayments,
-} from "./example-harness.ts";
+} from "./start-example-apps.ts";
 
 // Runs each built app in examples/ on its platform, as shown in docs/start/platforms/.
 

@@ -8,7 +8,7 @@ import { writePageModules } from "../docs/write-snippet-modules.ts";
 import { bundleApp } from "../support/bundle-app.ts";
 import { deployedCompatibility } from "../support/start-built-worker.ts";
 import { startWorkerd } from "../support/workerd.ts";
-import { examplePath } from "./example-harness.ts";
+import { examplePath } from "./start-example-apps.ts";
 
 // Runs the opening examples from the Bun and Workers pages in their runtimes. test/docs/fault-injection covers Node.
 

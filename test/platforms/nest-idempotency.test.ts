@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { afterAll, afterEach, beforeAll, expect, it, vi } from "vitest";
 import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { gate } from "../support/event-order.ts";
-import { examplePath } from "./example-harness.ts";
+import { examplePath } from "./start-example-apps.ts";
 
 // Runs the NestJS page's recipe in a real Nest app.
 

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { loadRecipe, type RecipeExports } from "../docs/fault-injection/load-recipe.ts";
 import { mockEnvironment } from "../docs/fault-injection/platform-mocks.ts";
-import { RECIPES, type RecipeSpec } from "../docs/fault-injection/recipe-specs.ts";
+import { RECIPES, type RecipeSpec } from "../docs/fault-injection/recipe-guarantees.ts";
 import { Caller } from "../docs/fault-injection/simulated-callers.ts";
 import { Shutdown } from "../docs/fault-injection/simulated-shutdown.ts";
 

@@ -7,7 +7,7 @@ import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { realRedis, startRedisServer } from "../../packages/dev/testing/node/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { serve } from "../support/http-server.ts";
-import { startApp } from "./example-harness.ts";
+import { startApp } from "./start-example-apps.ts";
 
 // Sends a real signal to each unedited server example during a payment.
 // If the server abandoned a payment, a retry on another server could pay the invoice a second time.

@@ -200,7 +200,7 @@ export interface LambdaFunction {
  * @param file - The bundle that exports `handler`.
  */
 export function lambdaFunction(file: string, env: Record<string, string>): LambdaFunction {
-  const script = fileURLToPath(new URL("lambda-instance.ts", import.meta.url));
+  const script = fileURLToPath(new URL("lambda-environment-emulator.ts", import.meta.url));
   const frozenInstances: ChildProcess[] = [];
   const instances: ChildProcess[] = [];
 

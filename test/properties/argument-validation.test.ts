@@ -2,10 +2,10 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { manualClock } from "../../packages/dev/testing/index.ts";
 import { createLocks } from "../../packages/sdk/core/index.ts";
-import { anything, names } from "./arbitraries.ts";
 import { leaseJson } from "./client-call-fixtures.ts";
-import { callResult, type UnauthorizedClient, unauthorizedClient } from "./method-specs.ts";
+import { anything, names } from "./fast-check-generators.ts";
 import { integer, type Limit } from "./option-limits.ts";
+import { callResult, type UnauthorizedClient, unauthorizedClient } from "./valid-options-per-method.ts";
 
 const bad = (value: unknown) => value as never;
 const PLAIN = /^[A-Za-z0-9_.:-]{8,128}$/;

@@ -11,9 +11,9 @@ import {
 } from "../../packages/sdk/core/index.ts";
 import { createMutexes } from "../../packages/sdk/core/mutex/index.ts";
 import { parseRetryPolicy } from "../../packages/sdk/core/store/index.ts";
-import { anything, namespaces, SECRET } from "./arbitraries.ts";
-import { isMaxHoldValid } from "./method-specs.ts";
+import { anything, namespaces, SECRET } from "./fast-check-generators.ts";
 import * as limits from "./option-limits.ts";
+import { isMaxHoldValid } from "./valid-options-per-method.ts";
 
 /** Returns whether a constructor accepts its options. Throws on any error other than invalid-argument. */
 function accepts(make: () => unknown): boolean {

@@ -2,7 +2,8 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { HoldfastError, restStore } from "../../packages/sdk/core/index.ts";
 import { readEventStream } from "../../packages/sdk/core/store/rest-protocol.ts";
-import { SECRET } from "./arbitraries.ts";
+import { SECRET } from "./fast-check-generators.ts";
+import { recordingClock } from "./invalid-delay-detecting-clock.ts";
 import {
   expectDocumentedError,
   type StreamEnd,
@@ -11,7 +12,6 @@ import {
   splitPositions,
   streamOf,
 } from "./outcome-helpers.ts";
-import { recordingClock } from "./recording-clock.ts";
 
 describe("server-sent event streams", () => {
   const CHANNEL = "holdfast:wake:abc";

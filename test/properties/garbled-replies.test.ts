@@ -4,8 +4,8 @@ import { faultyFetch } from "../../packages/dev/testing/index.ts";
 import { HoldfastError, type Lease } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { createTestClient, TTL_MS } from "./client-call-fixtures.ts";
+import { recordingClock } from "./invalid-delay-detecting-clock.ts";
 import { expectDocumentedError, settleWithClock } from "./outcome-helpers.ts";
-import { recordingClock } from "./recording-clock.ts";
 
 describe("P1 implausible server replies", () => {
   it("remainingMs() stays below both the granted and the requested TTL, for any numbers in the reply", async () => {

@@ -1,10 +1,10 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { RestStoreOptions } from "../../packages/sdk/core/index.ts";
-import { anything, SECRET } from "./arbitraries.ts";
 import { calls, createTestClient, TOKEN } from "./client-call-fixtures.ts";
+import { anything, SECRET } from "./fast-check-generators.ts";
+import { recordingClock } from "./invalid-delay-detecting-clock.ts";
 import { expectDocumentedError, settleWithClock, streamOf } from "./outcome-helpers.ts";
-import { recordingClock } from "./recording-clock.ts";
 
 const PAGE = `<!doctype html><html><body><h1>502 Bad Gateway</h1>${SECRET}</body></html>`;
 /** A valid grant, which must not be accepted unless the status is 200. */

@@ -3,8 +3,8 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createGuard, createLocks, HoldfastError, type Store } from "../../packages/sdk/core/index.ts";
 import { buildLockKeys, parseLockName } from "../../packages/sdk/core/lock-names-and-keys.ts";
-import { anything, names, namespaces, strings } from "./arbitraries.ts";
 import { namedLockCalls } from "./client-call-fixtures.ts";
+import { anything, names, namespaces, strings } from "./fast-check-generators.ts";
 
 /** The keys and arguments of the scripts that a client sent. */
 interface Sent {

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { anything, nearLimits, SECRET } from "./arbitraries.ts";
+import { anything, nearLimits, SECRET } from "./fast-check-generators.ts";
 
 /** An independent implementation of the documented option limits. The SDK must accept and reject the same values. */
 export interface Limit {

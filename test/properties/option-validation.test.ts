@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { OPTIONS } from "../../packages/sdk/core/lease/acquire-options.ts";
+import * as limits from "./option-limits.ts";
 import {
   type CallResult,
   callResult,
@@ -10,8 +11,7 @@ import {
   type MethodSpec,
   type Options,
   unauthorizedClient,
-} from "./method-specs.ts";
-import * as limits from "./option-limits.ts";
+} from "./valid-options-per-method.ts";
 
 function fitsAsDefaults(defaults: unknown): boolean {
   return (

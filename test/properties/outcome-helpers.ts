@@ -3,7 +3,7 @@ import { inspect } from "node:util";
 import fc from "fast-check";
 import { expect } from "vitest";
 import { HoldfastError } from "../../packages/sdk/core/index.ts";
-import type { RecordingClock } from "./recording-clock.ts";
+import type { RecordingClock } from "./invalid-delay-detecting-clock.ts";
 
 export type Outcome = { readonly value: unknown } | { readonly error: unknown };
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createLocks, type Lease, type Store } from "../../packages/sdk/core/index.ts";
-import { recordingClock } from "./recording-clock.ts";
+import { recordingClock } from "./invalid-delay-detecting-clock.ts";
 
 describe("P8 renewal timing", () => {
   const thousandths = (min: number, max: number) =>

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createLocks, HoldfastError, restStore } from "../../packages/sdk/core/index.ts";
 import { type TryOutcome, withRetries } from "../../packages/sdk/core/store/index.ts";
-import { recordingClock } from "./recording-clock.ts";
+import { recordingClock } from "./invalid-delay-detecting-clock.ts";
 
 describe("retries", () => {
   const LONGEST_MS = 2_147_483_647;

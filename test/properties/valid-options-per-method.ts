@@ -4,8 +4,8 @@ import { expect } from "vitest";
 import { type FaultyFetch, faultyFetch, manualClock } from "../../packages/dev/testing/index.ts";
 import { survey } from "../../packages/sdk/core/commands/index.ts";
 import { HoldfastError, type Locks } from "../../packages/sdk/core/index.ts";
-import { SECRET } from "./arbitraries.ts";
 import { type Client, createTestClient } from "./client-call-fixtures.ts";
+import { SECRET } from "./fast-check-generators.ts";
 import * as limits from "./option-limits.ts";
 import { captureOutcome, errorText } from "./outcome-helpers.ts";
 

@@ -17,7 +17,7 @@ describe.each(Object.entries(SERVERS))(
     beforeAll(async () => {
       gateway = await startGateway({ port: 0, tokens: TOKEN });
       stack.defer(() => gateway.close());
-      url = await start(stack, new URL("../http/timeout-app.ts", import.meta.url));
+      url = await start(stack, new URL("../http/slow-handler-app.ts", import.meta.url));
     });
     afterAll(() => stack.disposeAsync());
 

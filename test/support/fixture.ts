@@ -11,7 +11,7 @@ import {
   restStore,
   systemClock,
 } from "../../packages/sdk/core/index.ts";
-import { onAttemptFailure } from "./retry-isolation.ts";
+import { onAttemptFailure } from "./isolate-failed-test-attempts.ts";
 import { type LockGateway, startVirtualGateway } from "./virtual-time/socketless-gateway.ts";
 
 declare module "vitest" {

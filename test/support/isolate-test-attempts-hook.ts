@@ -1,4 +1,4 @@
 import { aroundEach } from "vitest";
-import { runTestAttempt } from "./retry-isolation.ts";
+import { runTestAttempt } from "./isolate-failed-test-attempts.ts";
 
 aroundEach((runTest, { task }) => runTestAttempt(task.name, runTest, () => task.result?.state === "fail"));

@@ -8,7 +8,7 @@ import { text } from "node:stream/consumers";
 import { vi } from "vitest";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { webKitDriverPath, xvfbPath } from "../../scripts/system-packages.ts";
-import type { TestBrowser, TestTab } from "./cross-browser.ts";
+import type { TestBrowser, TestTab } from "./browser-launchers.ts";
 
 // Drives WebKitGTK over classic WebDriver, which neither Puppeteer nor Playwright supports. Its MiniBrowser has no
 // updater or telemetry, so all traffic comes from its pages.

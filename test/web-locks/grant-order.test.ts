@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import { type FaultyFetch, faultyFetch } from "../../packages/dev/testing/index.ts";
 import { type RetryPolicy, restStore } from "../../packages/sdk/core/index.ts";
 import { createLockManager, type Lock as FencedLock } from "../../packages/sdk/web-locks/index.ts";
-import { WAIT_OPTIONS } from "../core/waiting/helpers.ts";
+import { WAIT_OPTIONS } from "../core/waiting/waiter-and-queue-helpers.ts";
 import { type Gate, gate } from "../support/event-order.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { hold, isFree, queryModes, requestLock } from "./request-helpers.ts";

@@ -6,7 +6,7 @@ import {
   type Lock as FencedLock,
   type LockManagerOptions,
 } from "../../packages/sdk/web-locks/index.ts";
-import { WAIT_OPTIONS } from "../core/waiting/helpers.ts";
+import { WAIT_OPTIONS } from "../core/waiting/waiter-and-queue-helpers.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { hold, isFree, queryModes, requestLock } from "./request-helpers.ts";
 

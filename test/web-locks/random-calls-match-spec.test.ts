@@ -3,7 +3,7 @@ import { expect, it, vi } from "vitest";
 import { faultyFetch } from "../../packages/dev/testing/index.ts";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { createLockManager } from "../../packages/sdk/web-locks/index.ts";
-import { WAIT_OPTIONS } from "../core/waiting/helpers.ts";
+import { WAIT_OPTIONS } from "../core/waiting/waiter-and-queue-helpers.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { queryModes } from "./request-helpers.ts";
 

@@ -3,7 +3,7 @@ import { createLockManager } from "../../packages/sdk/web-locks/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { hold, isFree, requestLock } from "./request-helpers.ts";
 
-// Tests conformance to w3c.github.io/web-locks. spec-model.test.ts covers the algorithms.
+// Tests conformance to w3c.github.io/web-locks. random-calls-match-spec.test.ts covers the algorithms.
 
 const never = () => expect.unreachable("the callback was called");
 const aborted = AbortSignal.abort(new Error("aborted before"));

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { describeConditions } from "../support/measurement-environment.ts";
 import { compareWithBaseline } from "./latency-comparison.ts";
 import { memoryTrends } from "./memory-trends.ts";
-import { type Sample, takeSample, total } from "./metrics-sample.ts";
+import { type Sample, takeSample, total } from "./metrics-snapshot.ts";
 import { findViolations, type Hold, sharedNow } from "./mutual-exclusion-check.ts";
 import type { LoadOptions } from "./options.ts";
 import { findProblems, stopAndWaitForIdle } from "./pass-fail-checks.ts";

@@ -1,4 +1,4 @@
-import type { Sample } from "./metrics-sample.ts";
+import type { Sample } from "./metrics-snapshot.ts";
 
 /** `given back` means memory grew under load but, once idle, was no higher than after warm-up. */
 type MemoryVerdict = Verdict | "given back";

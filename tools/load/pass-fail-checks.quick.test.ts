@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { fitTrend, MB, type MemoryTrend, memoryTrends, WARM_UP_MINUTES } from "./memory-trends.ts";
-import type { Sample } from "./metrics-sample.ts";
+import type { Sample } from "./metrics-snapshot.ts";
 import { findViolations, type Hold } from "./mutual-exclusion-check.ts";
 import { type Findings, findProblems } from "./pass-fail-checks.ts";
 

@@ -2,7 +2,7 @@ import { markdownTable } from "../support/markdown.ts";
 import { CONCURRENCY } from "./latency-comparison.ts";
 import type { LoadReport } from "./load.ts";
 import { formatMegabytes, type MemoryTrend, WARM_UP_MINUTES } from "./memory-trends.ts";
-import { type Sample, total } from "./metrics-sample.ts";
+import { type Sample, total } from "./metrics-snapshot.ts";
 import { MAX_TTL_MS } from "./pass-fail-checks.ts";
 
 /** Formats the report as Markdown for the terminal and docs. */

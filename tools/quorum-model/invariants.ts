@@ -1,5 +1,5 @@
+import type { Rules } from "./protocol-rules-and-mutants.ts";
 import { HOLDING, isActive, type Node, type State, tryOf, wasGranted } from "./protocol-state.ts";
-import type { Rules } from "./search-configurations.ts";
 import type { Transition } from "./state-transition.ts";
 
 // The protocol's invariants. Only granting, voting, and choosing a token can violate them.

@@ -1,8 +1,8 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { encode } from "./encode-state.ts";
+import { CONFIGURATIONS, MUTANTS, NODE_COUNT, PROTOCOL } from "./protocol-rules-and-mutants.ts";
 import { cloneState, initialState, type State } from "./protocol-state.ts";
-import { CONFIGURATIONS, MUTANTS, NODE_COUNT, PROTOCOL } from "./search-configurations.ts";
 import { formatTrace, search } from "./state-space-search.ts";
 import { visitSuccessors } from "./successor-states.ts";
 

@@ -1,4 +1,5 @@
 import { fencesAbove, fencesOf, minProposal, newestProposal } from "./invariants.ts";
+import type { Rules } from "./protocol-rules-and-mutants.ts";
 import {
   COLLECTING_VOTES,
   cloneState,
@@ -14,7 +15,6 @@ import {
   WITHDRAWN,
   WRITING_BACK,
 } from "./protocol-state.ts";
-import type { Rules } from "./search-configurations.ts";
 import type { Visit } from "./state-transition.ts";
 
 // Node steps: handling requests and expiring votes.

@@ -1,4 +1,4 @@
-import { NODE_COUNT, type Rules } from "./search-configurations.ts";
+import { NODE_COUNT, type Rules } from "./protocol-rules-and-mutants.ts";
 
 // Only the order of fencing tokens matters, because clocks are arbitrary. 0 means no token.
 

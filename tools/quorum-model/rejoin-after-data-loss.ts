@@ -1,3 +1,4 @@
+import { NODE_COUNT, type Rules } from "./protocol-rules-and-mutants.ts";
 import {
   BARRED,
   COLLECTING_VOTES,
@@ -16,7 +17,6 @@ import {
   WAIT_FINISHED,
   WRITING_BACK,
 } from "./protocol-state.ts";
-import { NODE_COUNT, type Rules } from "./search-configurations.ts";
 import type { Visit } from "./state-transition.ts";
 
 // Models a node from data loss to readmission. `finishWait` contains the only timing assumption.

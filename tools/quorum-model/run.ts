@@ -1,4 +1,4 @@
-import { CONFIGURATIONS, MUTANTS } from "./search-configurations.ts";
+import { CONFIGURATIONS, MUTANTS } from "./protocol-rules-and-mutants.ts";
 import { formatTrace, search } from "./state-space-search.ts";
 
 // `npm run model` explores every reachable state of the quorum protocol on three nodes and shows the violation that

@@ -1,7 +1,7 @@
 import { encode } from "./encode-state.ts";
 import { findViolation, type Invariant } from "./invariants.ts";
+import type { Rules } from "./protocol-rules-and-mutants.ts";
 import { ENDED, initialState, type State, tryOf, wasGranted } from "./protocol-state.ts";
-import type { Rules } from "./search-configurations.ts";
 import type { Transition } from "./state-transition.ts";
 import { visitSuccessors } from "./successor-states.ts";
 

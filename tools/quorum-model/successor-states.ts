@@ -1,5 +1,4 @@
 import { proposalAboveAll } from "./invariants.ts";
-import { visitReadmissionSteps } from "./node-readmission.ts";
 import {
   expire,
   vote,
@@ -8,6 +7,7 @@ import {
   writeBack,
   writeBackForEndedTry,
 } from "./node-transitions.ts";
+import { NODE_COUNT, type Rules } from "./protocol-rules-and-mutants.ts";
 import {
   COLLECTING_VOTES,
   cloneState,
@@ -24,7 +24,7 @@ import {
   WRITING_BACK,
   wasGranted,
 } from "./protocol-state.ts";
-import { NODE_COUNT, type Rules } from "./search-configurations.ts";
+import { visitReadmissionSteps } from "./rejoin-after-data-loss.ts";
 import type { Visit } from "./state-transition.ts";
 
 // Messages can be delayed, duplicated, or lost, so the state doesn't store them. A message is deliverable once its

@@ -3,7 +3,7 @@ import type { AcquireOptions, HoldfastError } from "../../packages/sdk/core/inde
 import { ABORT_REASON, classifyError } from "./classify-error.ts";
 import { type HoldContext, holdLease, release } from "./hold-lease.ts";
 import { handOver, restartClient } from "./lease-handover.ts";
-import type { AcquireMethod, HeldLease, LockRequest } from "./lock-primitives.ts";
+import type { AcquireMethod, HeldLease, LockRequest } from "./requests-by-lock-kind.ts";
 import { generateOptions } from "./scenarios.ts";
 import { type Caller, sleep } from "./simulated-caller.ts";
 

@@ -1,7 +1,7 @@
 import type * as core from "../../packages/sdk/core/index.ts";
 import type * as cron from "../../packages/sdk/cron/index.ts";
 import type { ClientContext, LockImplementation } from "./lock-implementation.ts";
-import { PRIMITIVES } from "./lock-primitives.ts";
+import { PRIMITIVES } from "./requests-by-lock-kind.ts";
 import { shardedStore } from "./sharded-store.ts";
 import { createUpdates } from "./update-workload.ts";
 import { watchServer } from "./watch-server-state.ts";

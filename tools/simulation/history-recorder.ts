@@ -5,7 +5,7 @@ import type {
   Violation,
 } from "../../packages/dev/testing/history/index.ts";
 import type { Machine } from "../../packages/dev/testing/simulation/index.ts";
-import type { HeldLease } from "./lock-primitives.ts";
+import type { HeldLease } from "./requests-by-lock-kind.ts";
 
 export type Recorder = ReturnType<typeof createRecorder>;
 export type ClientRecorder = ReturnType<Recorder["client"]>;

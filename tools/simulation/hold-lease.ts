@@ -1,6 +1,6 @@
 import type { Operation } from "../../packages/dev/testing/history/index.ts";
 import { classifyError, ignoreFaultErrors } from "./classify-error.ts";
-import type { HeldLease, LockRequest } from "./lock-primitives.ts";
+import type { HeldLease, LockRequest } from "./requests-by-lock-kind.ts";
 import { type Caller, sleep } from "./simulated-caller.ts";
 
 export interface HoldContext {

@@ -2,7 +2,7 @@ import type { CheckOptions } from "../../packages/dev/testing/history/index.ts";
 import type { Random, SimulatedClient, Simulation } from "../../packages/dev/testing/simulation/index.ts";
 import type { AdoptOptions, Lease, LeaseJSON } from "../../packages/sdk/core/index.ts";
 import type { ClientRecorder, Recorder } from "./history-recorder.ts";
-import type { HeldLease, LockRequest, PrimitiveName } from "./lock-primitives.ts";
+import type { HeldLease, LockRequest, PrimitiveName } from "./requests-by-lock-kind.ts";
 import type { CallerBehavior } from "./scenarios.ts";
 
 /** The lock implementation under test. */

@@ -1,6 +1,6 @@
 import { parseArgs } from "node:util";
 import { FAULT_KINDS, type FaultKind } from "../../packages/dev/testing/simulation/index.ts";
-import { PRIMITIVE_NAMES, SIMULATION_KINDS, type SimulationKind } from "./lock-primitives.ts";
+import { PRIMITIVE_NAMES, SIMULATION_KINDS, type SimulationKind } from "./requests-by-lock-kind.ts";
 import { SCENARIO_NAMES, type ScenarioName } from "./scenarios.ts";
 
 export interface SimulateOptions {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import type { SimulationKind } from "./lock-primitives.ts";
 import { formatTimingViolation } from "./report.ts";
+import type { SimulationKind } from "./requests-by-lock-kind.ts";
 import type { RunResult } from "./run-seed.ts";
 import { dispatchSeed, REAL_CODE } from "./run-seed-by-kind.ts";
 import { isSafetyViolation } from "./violation-severity.ts";

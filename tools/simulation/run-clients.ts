@@ -3,7 +3,7 @@ import type { Machine, Simulation, VirtualTime } from "../../packages/dev/testin
 import { runWorkload } from "./caller-workload.ts";
 import type { Recorder } from "./history-recorder.ts";
 import type { LockImplementation } from "./lock-implementation.ts";
-import type { PrimitiveName } from "./lock-primitives.ts";
+import type { PrimitiveName } from "./requests-by-lock-kind.ts";
 import type { Scenario } from "./scenarios.ts";
 import type { Caller, Process } from "./simulated-caller.ts";
 

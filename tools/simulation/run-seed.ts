@@ -15,7 +15,7 @@ import { type CodeUnderTest, holdfast } from "./code-under-test.ts";
 import { toHistoryFault } from "./fault-to-history-event.ts";
 import { createRecorder } from "./history-recorder.ts";
 import type { LockImplementation } from "./lock-implementation.ts";
-import { PRIMITIVE_NAMES, type SimulationKind } from "./lock-primitives.ts";
+import { PRIMITIVE_NAMES, type SimulationKind } from "./requests-by-lock-kind.ts";
 import { runClients } from "./run-clients.ts";
 import { pickScenarioName, SCENARIOS, type Scenario, type ScenarioName } from "./scenarios.ts";
 import { shardOf } from "./sharded-store.ts";

@@ -2,8 +2,8 @@ import { readFile } from "node:fs/promises";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { checkHistory, linearizable } from "../../packages/dev/testing/history/index.ts";
 import { FAULT_KINDS } from "../../packages/dev/testing/simulation/index.ts";
-import { PRIMITIVE_NAMES } from "./lock-primitives.ts";
 import { formatViolations } from "./register-seed-tests.ts";
+import { PRIMITIVE_NAMES } from "./requests-by-lock-kind.ts";
 import { dispatchSeed, REAL_CODE } from "./run-seed-by-kind.ts";
 import { SCENARIO_NAMES } from "./scenarios.ts";
 

@@ -2,7 +2,7 @@ import type { Operation } from "../../packages/dev/testing/history/index.ts";
 import type { Simulation } from "../../packages/dev/testing/simulation/index.ts";
 import type { Lease, Locks, Reply, RequestOptions } from "../../packages/sdk/core/index.ts";
 import type { Recorder } from "./history-recorder.ts";
-import type { LockRequest } from "./lock-primitives.ts";
+import type { LockRequest } from "./requests-by-lock-kind.ts";
 import { shardOf } from "./sharded-store.ts";
 
 const VALUE_PREFIX = "value-";

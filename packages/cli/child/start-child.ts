@@ -34,8 +34,8 @@ export function isAttachedToTerminal(): boolean {
 }
 
 /**
- * @param onPidOrGroupId - Receives the target for `kill`. It's called without waiting for the `spawn` event, because the
- * command may already be running by then.
+ * @param onPidOrGroupId - Receives the target for `kill`. It's called without waiting for the `spawn` event, because
+ * the command may already be running by then.
  * @throws Failure with exit code 127 if the command doesn't exist, or 126 if it can't be run.
  */
 export async function startChild(

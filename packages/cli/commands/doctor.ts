@@ -6,11 +6,6 @@ import {
   connectionCheck,
   evictionCheck,
 } from "../doctor/checks/connection-clock-and-eviction.ts";
-import {
-  isFirstDuplicateCheck,
-  jobDuplicateCheck,
-  onceDuplicateCheck,
-} from "../doctor/checks/duplicate-suppression.ts";
 import { keyTtlsCheck } from "../doctor/checks/key-ttls.ts";
 import { costCheck, handoverCheck } from "../doctor/checks/lock-latency-and-cost.ts";
 import { hashSlotsCheck, replicasCheck } from "../doctor/checks/replicas-and-hash-slots.ts";
@@ -21,6 +16,11 @@ import {
   scriptsCheck,
   sha1Check,
 } from "../doctor/checks/required-commands.ts";
+import {
+  isFirstDuplicateCheck,
+  jobDuplicateCheck,
+  onceDuplicateCheck,
+} from "../doctor/checks/run-once-deduplication.ts";
 import { scriptErrorsCheck } from "../doctor/checks/script-errors.ts";
 import { scriptMemoryCheck } from "../doctor/checks/script-memory.ts";
 import { requestSizeCheck, scriptTimeLimitCheck } from "../doctor/checks/size-and-time-limits.ts";

@@ -1,6 +1,6 @@
 import { combineSignals } from "../core/abort-signals.ts";
 import { MODE_CHECK_FENCE } from "../core/argument-limits.ts";
-import type { Claim } from "../core/commands/attempt-types.ts";
+import type { Claim } from "../core/commands/acquire-attempt-fields.ts";
 import { withFirstOnSend } from "../core/commands/cluster-slots.ts";
 import type { LockCommands } from "../core/commands/lock-commands.ts";
 import { withLockNames } from "../core/errors.ts";

@@ -1,4 +1,4 @@
-import type { AttemptTerms, Claim, Target } from "../core/commands/attempt-types.ts";
+import type { AttemptTerms, Claim, Target } from "../core/commands/acquire-attempt-fields.ts";
 import { groupBy } from "../core/commands/cluster-slots.ts";
 import type { Clock } from "../core/index.ts";
 import { countBytes, releaseCalls, withdrawCalls } from "./transport/build-requests.ts";

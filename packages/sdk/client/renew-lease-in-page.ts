@@ -1,7 +1,7 @@
 import { MAX_WAIT_MS } from "../core/argument-limits.ts";
 import { invalid } from "../core/errors.ts";
 import type { Lease } from "../core/index.ts";
-import { getOutermostLease } from "../core/lease/nested.ts";
+import { getOutermostLease } from "../core/lease/reentrant-lease.ts";
 import { releaseInBackground } from "../core/lease/release.ts";
 import { checkKnown } from "../core/validate-arguments.ts";
 import { checkIdleOptions, type IdleOptions, whenIdle } from "./page/user-idle-timer.ts";

@@ -6,7 +6,7 @@ import type { Lease } from "../core/lease/lease.ts";
 import { WaitOutageError } from "../core/queue/outage-detector.ts";
 import { restStore } from "../core/store/rest-store.ts";
 import type { Store } from "../core/store/store.ts";
-import { wrongClient } from "../core/store/wrong-client-error.ts";
+import { wrongClient } from "../core/store/wrong-redis-client-error.ts";
 
 /** A database's REST endpoint, as shown by Upstash. */
 export interface RestEndpoint {

@@ -5,7 +5,7 @@ import {
   createClientContext,
   type LocksOptions,
 } from "./calls/client-context.ts";
-import { randomToken } from "./commands/attempt-types.ts";
+import { randomToken } from "./commands/acquire-attempt-fields.ts";
 import type { Connection } from "./commands/lock-client-connection.ts";
 import { lockCommands } from "./commands/lock-scripts.ts";
 import { latchChannel } from "./commands/notification-channels.ts";
@@ -32,7 +32,7 @@ import {
   type TransactionResult,
 } from "./kinds/transaction.ts";
 import { type AcquireOptions, parseOptions } from "./lease/acquire-options.ts";
-import { type AdoptOptions, adoptLease } from "./lease/adopt.ts";
+import { type AdoptOptions, adoptLease } from "./lease/adopt-serialized-lease.ts";
 import type { Lease } from "./lease/lease.ts";
 import { checkName } from "./lock-names-and-keys.ts";
 import { WakeUpStream } from "./queue/wake-up-stream.ts";

@@ -1,7 +1,7 @@
 export type { LocksOptions } from "./calls/client-context.ts";
 export type { LockVerbs } from "./calls/lock-methods.ts";
 export { type Clock, systemClock } from "./clock.ts";
-export type { LockKind } from "./commands/attempt-types.ts";
+export type { LockKind } from "./commands/acquire-attempt-fields.ts";
 export type { RedisCommand } from "./commands/transaction-reply-types.ts";
 export { createLocks, type Locks } from "./create-locks.ts";
 export {
@@ -58,7 +58,7 @@ export type {
   RequestOptions,
   TryAcquireOptions,
 } from "./lease/acquire-options.ts";
-export type { AdoptOptions } from "./lease/adopt.ts";
+export type { AdoptOptions } from "./lease/adopt-serialized-lease.ts";
 export type { Lease, LeaseJSON } from "./lease/lease.ts";
 export { type FoundingOptions, foundQuorum } from "./quorum/initialize.ts";
 export type { NodeHealth, NodeState } from "./quorum/node-health.ts";

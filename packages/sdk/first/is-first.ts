@@ -1,15 +1,15 @@
 import { MIN_TTL_MS } from "../core/argument-limits.ts";
-import { randomToken } from "../core/commands/attempt-types.ts";
+import { randomToken } from "../core/commands/acquire-attempt-fields.ts";
 import { invalid } from "../core/errors.ts";
+import { chooseStore, STORE_OPTION_NAMES, type StoreOption } from "../core/store/choose-store.ts";
 import { chooseNamespace } from "../core/store/namespace.ts";
 import { defaultClock } from "../core/store/shared-clock.ts";
-import { chooseStore, STORE_OPTION_NAMES, type StoreOption } from "../core/store/store-option.ts";
-import { checkKeepsValues } from "../core/store/wrong-client-error.ts";
+import { checkKeepsValues } from "../core/store/wrong-redis-client-error.ts";
 import { checkKnown, checkMs, checkSignal } from "../core/validate-arguments.ts";
 import { warnOnce } from "../core/warn-once.ts";
-import { findMissingValues } from "../once/detect-missing-values.ts";
+import { findMissingValues } from "../once/detect-undefined-in-keys.ts";
 import { checkText, TASK_LIMITS } from "../runs/limits-and-validation.ts";
-import { firstCommand } from "./commands/first-command.ts";
+import { firstCommand } from "./commands/is-first-command.ts";
 import { reuseDefaultStore } from "./default-store.ts";
 
 /** Options for `isFirst`. */

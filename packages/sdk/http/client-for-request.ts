@@ -1,6 +1,6 @@
 import { invalid } from "../core/errors.ts";
 import type { Store } from "../core/store/store.ts";
-import { wrongClient } from "../core/store/wrong-client-error.ts";
+import { wrongClient } from "../core/store/wrong-redis-client-error.ts";
 
 type WaitUntil = (backgroundPromise: Promise<unknown>) => void;
 

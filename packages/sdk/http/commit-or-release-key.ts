@@ -31,8 +31,8 @@ function assertCanCommit(keyClaim: GrantedKeyClaim): void {
       "commit() can't protect a request that goes to multiple handlers, each with its own wrapper. Wrap the " +
         "handler that calls them, and call commit() there.",
     );
-  // Leave out the `remember` functions in `keyClaim.joined`. They belong to inner wrappers, and after a crash, the retry
-  // reaches this wrapper before any of them.
+  // Leave out the `remember` functions in `keyClaim.joined`. They belong to inner wrappers, and after a crash, the
+  // retry reaches this wrapper before any of them.
   if (allowsRerunIfInterrupted(combineRememberFns(keyClaim.rememberFns)))
     throw invalid(
       'commit() prevents reruns, but your "remember" option returns false for a 500, which allows a rerun after a ' +

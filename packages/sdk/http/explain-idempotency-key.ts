@@ -1,4 +1,4 @@
-import { inspectKey, type KeyReport, STATE_DESCRIPTIONS } from "../once/admin-key-actions.ts";
+import { inspectKey, type KeyReport, STATE_DESCRIPTIONS } from "../once/admin-inspect-and-forget.ts";
 import type { CronCommands, TaskRecord } from "../runs/commands/task-commands.ts";
 import { isResponse } from "../runs/results/classify-response.ts";
 import { decodeResult } from "../runs/results/serialize-result.ts";

@@ -1,4 +1,4 @@
-import { sha256 } from "../core/digest.ts";
+import { sha256 } from "../core/sha-hashes.ts";
 import type { Bytes } from "./body-streams.ts";
 
 /** Returns a hex SHA-256 of the parts. Part boundaries affect the hash. */

@@ -1,6 +1,6 @@
 import type { OnceRun } from "../once/outcome-types.ts";
+import type { IdempotentRun } from "./idempotent-handler-context.ts";
 import { type ShouldStoreResponse, shouldReleaseKey } from "./response-storage-rules.ts";
-import type { IdempotentRun } from "./run.ts";
 
 export interface Claim {
   readonly wrapper: object;

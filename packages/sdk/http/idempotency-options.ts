@@ -3,7 +3,7 @@ import { parseUrl } from "../core/parse-url.ts";
 import { checkFlag, checkKnown, checkWhole } from "../core/validate-arguments.ts";
 import { type OnceCall, type OnceOptions, parseOnce } from "../once/options.ts";
 import { checkFunction } from "../runs/limits-and-validation.ts";
-import type { ConnectionOptions } from "./client-resolver.ts";
+import type { ConnectionOptions } from "./client-for-request.ts";
 import type { BodyLimits } from "./request-head-and-body.ts";
 import { isFinal, type ResponseStorageRules } from "./response-storage-rules.ts";
 import { checkTimeout } from "./response-timeouts.ts";

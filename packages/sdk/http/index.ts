@@ -1,5 +1,5 @@
+export { onceKeyOfRequest } from "./derive-once-key.ts";
 export { idempotent } from "./fetch/idempotent.ts";
 export type { IdempotentOptions } from "./idempotency-options.ts";
-export { onceKeyOfRequest } from "./request-once-key.ts";
+export { type IdempotentRun, idempotentRun } from "./idempotent-handler-context.ts";
 export { isFinal } from "./response-storage-rules.ts";
-export { type IdempotentRun, idempotentRun } from "./run.ts";

@@ -1,9 +1,9 @@
 import { isResponse } from "../runs/results/classify-response.ts";
+import { onceKeyOf } from "./derive-once-key.ts";
 import { type Claim, type GrantedKeyClaim, getKeyClaim } from "./idempotency-key-claim.ts";
+import { idempotentRun } from "./idempotent-handler-context.ts";
 import type { RequestHead } from "./request-head-and-body.ts";
-import { onceKeyOf } from "./request-once-key.ts";
 import { allowsRerunIfInterrupted, type ShouldStoreResponse } from "./response-storage-rules.ts";
-import { idempotentRun } from "./run.ts";
 import { INTERRUPTED_RESPONSE, replayResponse } from "./stored-response.ts";
 
 // An app and its route can both be wrapped. Normally the innermost wrapper stores and replays the response, and outer

@@ -1,4 +1,4 @@
-import { sha256 } from "../core/digest.ts";
+import { sha256 } from "../core/sha-hashes.ts";
 import type { Bytes } from "./body-streams.ts";
 import { Problem } from "./problem-details.ts";
 

@@ -4,7 +4,7 @@ import { hasCode } from "../core/errors.ts";
 import type { OnceCall } from "../once/options.ts";
 import type { OnceOutcome, OnceRun } from "../once/outcome-types.ts";
 import { withResolvers } from "../runs/promise-with-resolvers.ts";
-import { commit, finalizeKeyClaim, shouldStoreResponse } from "./commit-claim.ts";
+import { commit, finalizeKeyClaim, shouldStoreResponse } from "./commit-or-release-key.ts";
 import {
   attachKeyClaim,
   type Claim,
@@ -13,6 +13,7 @@ import {
 } from "./idempotency-key-claim.ts";
 import { findResponseOrReleaseKey } from "./idempotency-key-reuse.ts";
 import type { CheckedOptions } from "./idempotency-options.ts";
+import type { IdempotentRun } from "./idempotent-handler-context.ts";
 import { isLegacyFingerprintMismatch } from "./legacy.ts";
 import { hasSiblingWrapper } from "./nested-wrappers.ts";
 import { Problem, responseIfDisconnected, toHttpProblem } from "./problem-details.ts";
@@ -24,7 +25,6 @@ import {
   type ResponseStorageRules,
 } from "./response-storage-rules.ts";
 import { waitBriefly, withTimeout } from "./response-timeouts.ts";
-import type { IdempotentRun } from "./run.ts";
 import {
   INTERRUPTED_RESPONSE,
   maxStoredLength,

@@ -2,16 +2,16 @@ import { createBackgroundRunner } from "../core/background-work.ts";
 import { invalid } from "../core/errors.ts";
 import { createOnceFor } from "../once/create-once.ts";
 import type { OnceCall } from "../once/options.ts";
-import { createClientResolver, type PlatformContext } from "./client-resolver.ts";
-import { type HandleResult, handleOnce, type RequestHandler } from "./handle-once.ts";
+import { createClientResolver, type PlatformContext } from "./client-for-request.ts";
+import { hashCallerAndKey } from "./derive-once-key.ts";
 import { type GrantedKeyClaim, getKeyClaim } from "./idempotency-key-claim.ts";
 import { checkOptions, type IdempotentOptions } from "./idempotency-options.ts";
+import { type IdempotentRun, idempotentRun } from "./idempotent-handler-context.ts";
 import { deferToOuter, nestedOnceKey, supersedeKeyClaims, withOuterKeyClaims } from "./nested-wrappers.ts";
 import { Problem } from "./problem-details.ts";
 import { computeFingerprints } from "./request-fingerprint.ts";
 import { type BodyLimits, declaresBody, type RequestBody } from "./request-head-and-body.ts";
-import { hashCallerAndKey } from "./request-once-key.ts";
-import { type IdempotentRun, idempotentRun } from "./run.ts";
+import { type HandleResult, handleOnce, type RequestHandler } from "./run-handler-or-replay.ts";
 import {
   callerByAuthorization,
   checkCaller,
@@ -20,7 +20,8 @@ import {
 } from "./validate-key-and-caller.ts";
 
 // Framework-independent implementation of the Idempotency-Key header (draft-ietf-httpapi-idempotency-key-header). This
-// file identifies a request, and handle-once.ts runs it. Adapters only describe the request and start the handler.
+// file identifies a request, and run-handler-or-replay.ts runs it. Adapters only describe the request and start the
+// handler.
 
 export interface AdaptedRequest<Args> extends RequestHandler {
   /** The handler's arguments, passed to option callbacks. */

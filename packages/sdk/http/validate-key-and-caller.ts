@@ -1,5 +1,5 @@
 import { warnOnce } from "../core/warn-once.ts";
-import { findMissingValues } from "../once/detect-missing-values.ts";
+import { findMissingValues } from "../once/detect-undefined-in-keys.ts";
 import { Problem } from "./problem-details.ts";
 
 // The key and the caller's identity come from the client, so an invalid value gets a 4xx response. If the app's options

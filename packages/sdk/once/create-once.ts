@@ -10,14 +10,14 @@ import {
   type TaskContext,
 } from "../runs/client-context.ts";
 import type { Closable } from "../runs/graceful-shutdown.ts";
-import { createCombinedStart } from "./combined-lock-requests.ts";
-import { onceCommands } from "./commands/combined-lock-commands.ts";
-import { createKeyCommands } from "./commands/standalone-key-commands.ts";
+import { createKeyCommands } from "./commands/key-record-commands.ts";
+import { onceCommands } from "./commands/piggyback-on-lock-requests.ts";
+import { createSeparateStart, SEPARATE_REQUESTS_PER_TRY } from "./lock-and-start-separately.ts";
+import { createCombinedStart } from "./lock-and-start-together.ts";
 import { type OnceCall, type OncePlan, parseOnce, type SkippingOnceOptions } from "./options.ts";
 import type { OnceOutcome, OnceRun, OnceSkipped, OnceState } from "./outcome-types.ts";
 import { type ForgetOptions, forget, peek } from "./peek-and-forget.ts";
 import { runOrReplay } from "./run-or-replay.ts";
-import { createSeparateStart, SEPARATE_REQUESTS_PER_TRY } from "./separate-lock-requests.ts";
 import { createWaiterFactory } from "./wait-for-result.ts";
 
 /** Options for `createOnce`. */

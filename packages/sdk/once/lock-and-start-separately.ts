@@ -6,11 +6,11 @@ import {
   createStartRequests,
   type StartRejection,
   unknownStateError,
-} from "../runs/attempt/start-requests.ts";
+} from "../runs/attempt/send-begin-requests.ts";
 import type { TaskContext } from "../runs/client-context.ts";
 import type { TaskRecord } from "../runs/commands/task-commands.ts";
 import { fingerprintsDiffer } from "../runs/limits-and-validation.ts";
-import type { FailedReply, SucceededReply } from "./commands/combined-lock-commands.ts";
+import type { FailedReply, SucceededReply } from "./commands/piggyback-on-lock-requests.ts";
 import type { OncePlan } from "./options.ts";
 import { toSucceededReply } from "./peek-and-forget.ts";
 import type { StartResult, TryStartAttempt } from "./start-result-types.ts";

@@ -1,13 +1,13 @@
 import { elapsedMs, instant } from "../core/clock.ts";
-import { randomToken } from "../core/commands/attempt-types.ts";
+import { randomToken } from "../core/commands/acquire-attempt-fields.ts";
 import type { Lease } from "../core/index.ts";
 import { releaseAfterCallback } from "../core/lease/held-lease.ts";
 import { beginWithAcquire, finishWithRelease } from "../runs/attempt/piggyback-on-lock.ts";
 import { createFinishSender, type SendFinish } from "../runs/attempt/record-outcome.ts";
 import { startRetryWindow } from "../runs/attempt/retry-window.ts";
-import { unknownStateError } from "../runs/attempt/start-requests.ts";
+import { unknownStateError } from "../runs/attempt/send-begin-requests.ts";
 import type { OwnDatabase, TaskContext } from "../runs/client-context.ts";
-import type { OnceCommands } from "./commands/combined-lock-commands.ts";
+import type { OnceCommands } from "./commands/piggyback-on-lock-requests.ts";
 import type { OncePlan } from "./options.ts";
 import type { TryStartAttempt } from "./start-result-types.ts";
 

@@ -1,4 +1,4 @@
-import { randomToken } from "../core/commands/attempt-types.ts";
+import { randomToken } from "../core/commands/acquire-attempt-fields.ts";
 import { HoldfastError, invalid, withLockNames } from "../core/errors.ts";
 import { checkKnown } from "../core/validate-arguments.ts";
 import type { TaskContext } from "../runs/client-context.ts";
@@ -6,7 +6,7 @@ import { taskLock } from "../runs/commands/redis-key-names.ts";
 import type { OnceDetails, TaskRecord } from "../runs/commands/task-commands.ts";
 import { checkFunction } from "../runs/limits-and-validation.ts";
 import { toThrownResponse } from "../runs/results/thrown-redirect-or-404.ts";
-import type { SucceededReply } from "./commands/combined-lock-commands.ts";
+import type { SucceededReply } from "./commands/piggyback-on-lock-requests.ts";
 import { keyStateOf } from "./key-state.ts";
 import { checkKey } from "./options.ts";
 import type { OnceState } from "./outcome-types.ts";

@@ -4,13 +4,13 @@ import {
   fingerprintMismatchError,
   MAX_STALE_LEASES,
   unknownStateError,
-} from "../runs/attempt/start-requests.ts";
+} from "../runs/attempt/send-begin-requests.ts";
 import type { TaskContext } from "../runs/client-context.ts";
 import { recreateThrow, toThrownResponse } from "../runs/results/thrown-redirect-or-404.ts";
-import type { SucceededReply } from "./commands/combined-lock-commands.ts";
+import type { SucceededReply } from "./commands/piggyback-on-lock-requests.ts";
 import type { OncePlan } from "./options.ts";
 import type { OnceOutcome, OnceRun, OnceSkipped } from "./outcome-types.ts";
-import { runOnce } from "./run.ts";
+import { runOnce } from "./run-and-store-result.ts";
 import { recreateFailure } from "./serialize-failure.ts";
 import type { Busy, StartResult, TryStartAttempt } from "./start-result-types.ts";
 import { decodeOnceResult } from "./stored-result.ts";

@@ -1,5 +1,5 @@
 import type { StartedAttempt } from "../runs/attempt/run-attempt.ts";
-import type { FailedReply, SucceededReply } from "./commands/combined-lock-commands.ts";
+import type { FailedReply, SucceededReply } from "./commands/piggyback-on-lock-requests.ts";
 
 /** Another call holds the key's lock. */
 export interface Busy {

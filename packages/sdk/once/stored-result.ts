@@ -7,7 +7,7 @@ import {
 } from "../runs/results/serialize-result.ts";
 import type { StoredRedirectOr404, ThrownRedirectOr404 } from "../runs/results/thrown-redirect-or-404.ts";
 import { ALL_CODECS } from "../runs/results/value-codecs.ts";
-import type { SucceededReply } from "./commands/combined-lock-commands.ts";
+import type { SucceededReply } from "./commands/piggyback-on-lock-requests.ts";
 import { copyResponse } from "./copy-response.ts";
 
 // Legacy builds may run alongside this one, so results use the legacy format when possible. A result that needs newer

@@ -1,5 +1,5 @@
 import { type Clock, elapsedMs, instant, raceTimeout, randomFraction, sleep } from "../core/clock.ts";
-import { randomToken } from "../core/commands/attempt-types.ts";
+import { randomToken } from "../core/commands/acquire-attempt-fields.ts";
 import { LockTimeoutError } from "../core/index.ts";
 import { WakeUpStream } from "../core/queue/wake-up-stream.ts";
 import { perRequest } from "../core/request-scope.ts";

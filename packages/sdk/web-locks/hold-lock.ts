@@ -1,8 +1,8 @@
 import { guardSignal } from "../core/abort-signals.ts";
 import { raceTimeout } from "../core/clock.ts";
 import { type Lease, systemClock } from "../core/index.ts";
+import { startCallback } from "../core/lease/extend-before-callback.ts";
 import { keepAlive } from "../core/lease/held-lease.ts";
-import { startCallback } from "../core/lease/start-callback.ts";
 import type { RequestArguments } from "./request-arguments.ts";
 import type { PromiseResolvers, TaskQueue, UnsettledRequest } from "./task-queue.ts";
 import type { Lock, LockMode } from "./types.ts";

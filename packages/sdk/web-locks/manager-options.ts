@@ -1,5 +1,5 @@
-import { toHex } from "../core/digest.ts";
 import type { AcquireOptions, Locks, TryAcquireOptions } from "../core/index.ts";
+import { toHex } from "../core/sha-hashes.ts";
 
 /** The {@link Locks} methods that a lock manager needs. */
 export type LocksBelow = Pick<Locks, "list" | "readWrite">;

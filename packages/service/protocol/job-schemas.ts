@@ -1,7 +1,7 @@
 import { TASK_LIMITS as LIMITS } from "@holdfast/sdk/cron";
 import { z } from "@hono/zod-openapi";
 import { durationMsSchema, fence, jobCursor, metadata, timestampSchema, within } from "./common-schemas.ts";
-import { job, serverTimeField } from "./task-schemas.ts";
+import { job, serverTimeField } from "./cron-and-once-schemas.ts";
 
 const jobRunSchema = z
   .object({

@@ -1,11 +1,11 @@
 import type { z } from "@hono/zod-openapi";
 import type * as accounts from "./account-schemas.ts";
 import type * as acquireSchemas from "./acquire-schemas.ts";
+import type * as tasks from "./cron-and-once-schemas.ts";
 import type * as history from "./history-schemas.ts";
 import type * as inspectSchemas from "./inspect-schemas.ts";
 import type * as jobs from "./job-schemas.ts";
 import type * as leaseSchemas from "./lease-schemas.ts";
-import type * as tasks from "./task-schemas.ts";
 import type * as watchSchemas from "./watch-schemas.ts";
 
 /** Request types are schema inputs, and response types are schema outputs. */

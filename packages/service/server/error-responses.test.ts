@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from "vitest";
 import { PROBLEMS, type ProblemCode } from "../protocol/index.ts";
 import { type LockServiceOptions, lockService } from "./index.ts";
-import { formatUnexpectedError, toProblem } from "./instance/error-to-problem.ts";
+import { formatUnexpectedError, toProblem } from "./instance/error-to-problem-details.ts";
 import { expectProblem, newLock, newToken, send, type TestResponse, testApp } from "./test-service.ts";
 
 const service = testApp({ history: false });

@@ -4,7 +4,7 @@ import type { ExecutionContext, Hono } from "hono";
 import { afterAll, beforeAll, expect, vi } from "vitest";
 import type { AuditEntry, CreatedKey, CreateKeyRequest, LeaseBody } from "../protocol/index.ts";
 import { lockService } from "./app/lock-service.ts";
-import { type EventInput, recordEvents } from "./history/record-events.ts";
+import { type EventInput, recordEvents } from "./history/record-request-events.ts";
 import { CommandBatch } from "./instance/command-batch.ts";
 import type { ServiceContext } from "./instance/handler-types.ts";
 import { getService } from "./instance/service-state.ts";

@@ -1,7 +1,7 @@
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
-import { BROWSERS, type TestBrowser, type TestTab } from "../../support/cross-browser.ts";
+import { BROWSERS, type TestBrowser, type TestTab } from "../../support/browser-launchers.ts";
 import { KEY, type RunningService, startService } from "../start-lock-service.ts";
-import { startNetwork } from "./one-editor/user-proxy.ts";
+import { startNetwork } from "./one-editor/network-fault-proxy.ts";
 import type { CrossBrowserPage } from "./pages/cross-browser.ts";
 import { type Site, startSite } from "./serve-test-pages.ts";
 

@@ -9,9 +9,9 @@ import {
 } from "../../../packages/sdk/core/commands/index.ts";
 import { restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
-import { readAllPages } from "../../support/pagination.ts";
+import { readAllPages } from "../../support/read-all-lock-pages.ts";
 import { serverTimeMicros } from "../../support/redis-server-state.ts";
-import { eventually, restOptions, WAIT_OPTIONS } from "../waiting/helpers.ts";
+import { eventually, restOptions, WAIT_OPTIONS } from "../waiting/waiter-and-queue-helpers.ts";
 
 let namespaces = 0;
 

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import {
   supportsPiggyback,
   tryAcquireWithPiggyback,
-} from "../../../packages/sdk/core/calls/piggyback-acquire-release.ts";
+} from "../../../packages/sdk/core/calls/piggyback-on-lock-requests.ts";
 import { createPiggybackRunner } from "../../../packages/sdk/core/commands/piggyback-scripts.ts";
 import { createLocks, quorumStore, restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";

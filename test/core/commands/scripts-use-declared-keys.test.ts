@@ -5,9 +5,9 @@ import { survey } from "../../../packages/sdk/core/commands/index.ts";
 import { createLocks, restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
-import { listPages, readAllPages } from "../../support/pagination.ts";
+import { listPages, readAllPages } from "../../support/read-all-lock-pages.ts";
 import { STALL_MS } from "../../support/timing-tolerance.ts";
-import { eventually } from "../waiting/helpers.ts";
+import { eventually } from "../waiting/waiter-and-queue-helpers.ts";
 
 // Tests a database that restricts scripts to their declared keys, so they can't scan or read keys they discover.
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { RecordedRequest } from "../../../packages/dev/testing/index.ts";
 import type { Locks } from "../../../packages/sdk/core/index.ts";
 import { type Client, onEveryEngine } from "../../support/fixture.ts";
-import { interruptAtEveryPoint, outcomeOf } from "./interrupted-writes.ts";
+import { interruptAtEveryPoint, outcomeOf } from "./interrupt-script-helper.ts";
 
 // Tests the fault guarantees shared by `update` and `transaction`. Their own folders cover the rest.
 

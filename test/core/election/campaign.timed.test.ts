@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { untilWaiting } from "../waiting/helpers.ts";
+import { untilWaiting } from "../waiting/waiter-and-queue-helpers.ts";
 
 onEveryEngine("election: campaign", (f) => {
   it("the leadership ends after maxHoldMs, and the next candidate is elected", async () => {

@@ -2,7 +2,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { type Clock, systemClock } from "../../../packages/sdk/core/clock.ts";
 import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { captureWarnings, outcomeOf, sleep } from "./helpers.ts";
+import { captureWarnings, outcomeOf, sleep } from "./outage-and-outcome-helpers.ts";
 
 captureWarnings();
 

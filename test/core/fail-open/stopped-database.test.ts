@@ -5,7 +5,7 @@ import { createLocks, restStore, type Store } from "../../../packages/sdk/core/i
 import { ioredisStore } from "../../../packages/sdk/stores/redis/index.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { captureWarnings, outcomeOf, RATE_LIMITED_ERRORS } from "./helpers.ts";
+import { captureWarnings, outcomeOf, RATE_LIMITED_ERRORS } from "./outage-and-outcome-helpers.ts";
 
 captureWarnings();
 

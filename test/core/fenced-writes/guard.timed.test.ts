@@ -4,7 +4,7 @@ import { faultyFetch } from "../../../packages/dev/testing/index.ts";
 import { createGuard, createLocks, restStore } from "../../../packages/sdk/core/index.ts";
 import { readCodeBlocks } from "../../../tools/support/markdown.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { lastRequest } from "../waiting/helpers.ts";
+import { lastRequest } from "../waiting/waiter-and-queue-helpers.ts";
 
 /** Creates locks and a guard that simulate a separate process. */
 function writer(f: Fixture) {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { lockRecordKey, serverTimeMicros } from "../../support/redis-server-state.ts";
-import { enqueue } from "../waiting/helpers.ts";
+import { enqueue } from "../waiting/waiter-and-queue-helpers.ts";
 
 onEveryEngine("P2 the fencing token of an acquireAll lease", (f) => {
   /** Returns two lock names. The second's last fencing token came from a clock running an hour fast. */

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
-import { keysOf } from "../../support/redis-request-keys.ts";
+import { keysOf } from "../../support/match-requests-by-lock.ts";
 import { STALL_MS } from "../../support/timing-tolerance.ts";
 import {
   digestRequests,
@@ -11,7 +11,7 @@ import {
   readState,
   scriptRequests,
   untilWaiting,
-} from "../waiting/helpers.ts";
+} from "../waiting/waiter-and-queue-helpers.ts";
 
 const heldOf = async (fixture: Fixture, all: readonly string[]) =>
   (await Promise.all(all.map((name) => readState(fixture, name)))).filter(({ held }) => held).length;

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, it } from "vitest";
 import type { Json } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { enqueue, eventually, readState } from "../waiting/helpers.ts";
+import { enqueue, eventually, readState } from "../waiting/waiter-and-queue-helpers.ts";
 
 onEveryEngine("inspect", (fixture) => {
   it("returns kind, capacity, holders and waiters, with their metadata", async () => {

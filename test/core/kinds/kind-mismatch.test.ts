@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { Locks } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { readState } from "../waiting/helpers.ts";
+import { readState } from "../waiting/waiter-and-queue-helpers.ts";
 
 /** The calls for each lock kind. The first call leaves the lock in use. */
 const kinds: Record<string, (locks: Locks, name: string) => (() => Promise<unknown>)[]> = {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { listPages } from "../../support/pagination.ts";
-import { scriptRequests, untilWaiting } from "../waiting/helpers.ts";
+import { listPages } from "../../support/read-all-lock-pages.ts";
+import { scriptRequests, untilWaiting } from "../waiting/waiter-and-queue-helpers.ts";
 
 onEveryEngine("list", (fixture) => {
   let namespaces = 0;

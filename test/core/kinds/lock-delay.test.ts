@@ -1,7 +1,13 @@
 import { expect, it } from "vitest";
 import type { Lease } from "../../../packages/sdk/core/index.ts";
 import { STALL_MS } from "../../support/timing-tolerance.ts";
-import { enqueue, eventually, grantedAt, onEveryWaitMode, readState } from "../waiting/helpers.ts";
+import {
+  enqueue,
+  eventually,
+  grantedAt,
+  onEveryWaitMode,
+  readState,
+} from "../waiting/waiter-and-queue-helpers.ts";
 
 const TTL_MS = 600;
 const DELAY_MS = 700;

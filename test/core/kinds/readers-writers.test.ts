@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import { type Lease, LockLostError } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { STALL_MS } from "../../support/timing-tolerance.ts";
-import { enqueue, grantedAt, onEveryWaitMode, readState } from "../waiting/helpers.ts";
+import { enqueue, grantedAt, onEveryWaitMode, readState } from "../waiting/waiter-and-queue-helpers.ts";
 
 onEveryEngine("read/write lock downgrades and upgrades", (fixture) => {
   const lockOf = (name: string) => fixture.client().locks.readWrite(name);

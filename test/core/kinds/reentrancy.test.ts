@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { type Lease, LockLostError } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { STALL_MS } from "../../support/timing-tolerance.ts";
-import { eventually, readState } from "../waiting/helpers.ts";
+import { eventually, readState } from "../waiting/waiter-and-queue-helpers.ts";
 
 onEveryEngine("reentrant locking with the within option", (fixture) => {
   const scene = async (options = {}) => {

@@ -1,5 +1,11 @@
 import { expect, it } from "vitest";
-import { enqueue, killableNetwork, lastRequest, onEveryWaitMode, readState } from "../waiting/helpers.ts";
+import {
+  enqueue,
+  killableNetwork,
+  lastRequest,
+  onEveryWaitMode,
+  readState,
+} from "../waiting/waiter-and-queue-helpers.ts";
 
 onEveryWaitMode("resizing a semaphore", (fixture, client) => {
   const semaphore = (name: string, permits: number) => client().locks.semaphore(name, { permits });

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { type Client, onEveryEngine } from "../../support/fixture.ts";
 import { lockRecordKey } from "../../support/redis-server-state.ts";
-import { lastRequest, polling } from "../waiting/helpers.ts";
+import { lastRequest, polling } from "../waiting/waiter-and-queue-helpers.ts";
 
 const LONG = { waitMs: 15_000 };
 

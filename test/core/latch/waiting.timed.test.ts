@@ -4,10 +4,10 @@ import { createLocks, LockTimeoutError, type Store } from "../../../packages/sdk
 import { createTimerCountingClock } from "../../../packages/sdk/core/test-clock.ts";
 import { gate } from "../../support/event-order.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
+import { clockWithoutPolling } from "../../support/invalid-argument-assertions.ts";
 import { lockRecordKey } from "../../support/redis-server-state.ts";
 import { STALL_MS } from "../../support/timing-tolerance.ts";
-import { clockWithoutPolling } from "../../support/usage-errors.ts";
-import { eventually, polling } from "../waiting/helpers.ts";
+import { eventually, polling } from "../waiting/waiter-and-queue-helpers.ts";
 
 onEveryEngine("latch: waiting", (f) => {
   it("times out after waitMs, with the remaining count in the error", async () => {

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it } from "vitest";
 import type { Lease } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { readState } from "../waiting/helpers.ts";
+import { readState } from "../waiting/waiter-and-queue-helpers.ts";
 
 const send = (lease: Lease): unknown => JSON.parse(JSON.stringify(lease));
 

@@ -3,7 +3,13 @@ import { describe, expect, it } from "vitest";
 import { createLocksOver, storeConnection } from "../../../packages/sdk/core/commands/index.ts";
 import { type Lease, type Locks, restStore } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { enqueue, killableNetwork, onEveryWaitMode, readState, restOptions } from "../waiting/helpers.ts";
+import {
+  enqueue,
+  killableNetwork,
+  onEveryWaitMode,
+  readState,
+  restOptions,
+} from "../waiting/waiter-and-queue-helpers.ts";
 
 const TTL_MS = 60_000;
 const options = { ttlMs: TTL_MS };

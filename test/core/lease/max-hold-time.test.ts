@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import type { Locks } from "../../../packages/sdk/core/index.ts";
 import { createLockManager } from "../../../packages/sdk/web-locks/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { eventually, readState } from "../waiting/helpers.ts";
+import { eventually, readState } from "../waiting/waiter-and-queue-helpers.ts";
 
 const maxHoldMs = 2000;
 const renew = { maxHoldMs };

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { createLocksOver, storeConnection } from "../../../packages/sdk/core/commands/index.ts";
 import { createLocks, restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { restOptions } from "../waiting/helpers.ts";
+import { restOptions } from "../waiting/waiter-and-queue-helpers.ts";
 
 const never = () => new Promise<Response>(() => {});
 const readOnly: typeof fetch = async () => Response.json({ error: "READONLY" }, { status: 400 });

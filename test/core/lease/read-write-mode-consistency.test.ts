@@ -3,7 +3,7 @@ import { describe, expect, it, vi } from "vitest";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { readState } from "../waiting/helpers.ts";
+import { readState } from "../waiting/waiter-and-queue-helpers.ts";
 
 onEveryEngine("P1 lease objects stay consistent with the lock's read/write mode", (fixture) => {
   const lockOf = (name: string) => fixture.client().locks.readWrite(name);

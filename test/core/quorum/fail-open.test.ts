@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
 import type { FetchFault } from "../../../packages/dev/testing/fetch-faults.ts";
-import { ALWAYS, captureWarnings, outcomeOf, QUOTA_ERROR } from "../fail-open/helpers.ts";
+import { ALWAYS, captureWarnings, outcomeOf, QUOTA_ERROR } from "../fail-open/outage-and-outcome-helpers.ts";
 import { describeQuorum } from "./support/quorum-fixture.ts";
 
 captureWarnings();

@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import { storeConnection, survey } from "../../../packages/sdk/core/commands/index.ts";
 import { createLocks, type Store } from "../../../packages/sdk/core/index.ts";
 import { createMutexes } from "../../../packages/sdk/core/mutex/index.ts";
-import { listPages } from "../../support/pagination.ts";
+import { listPages } from "../../support/read-all-lock-pages.ts";
 import { describeQuorum } from "./support/quorum-fixture.ts";
 
 describeQuorum("a quorum", 3, (f) => {

@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { listPages } from "../../support/pagination.ts";
+import { listPages } from "../../support/read-all-lock-pages.ts";
 import { describeQuorum } from "./support/quorum-fixture.ts";
 
 const always = { times: Number.POSITIVE_INFINITY };

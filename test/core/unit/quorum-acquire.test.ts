@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { type ManualClock, manualClock } from "../../../packages/dev/testing/index.ts";
-import { mutex, UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/attempt-types.ts";
+import { mutex, UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
 import { storeConnection } from "../../../packages/sdk/core/commands/store-connection.ts";
 import type { QuorumOptions } from "../../../packages/sdk/core/quorum/options.ts";
 import { quorumStore } from "../../../packages/sdk/core/quorum/quorum-store.ts";

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, inject, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { createHeldLock, readState, untilWaiting } from "./helpers.ts";
+import { createHeldLock, readState, untilWaiting } from "./waiter-and-queue-helpers.ts";
 
 const WAITERS = 20;
 const ROUND_TRIP_MS = 20;

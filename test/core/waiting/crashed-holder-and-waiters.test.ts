@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect, inject, it } from "vitest";
 import type { Locks } from "../../../packages/sdk/core/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
-import { grantedAt, killableNetwork, polling, readState, untilWaiting } from "./helpers.ts";
+import { grantedAt, killableNetwork, polling, readState, untilWaiting } from "./waiter-and-queue-helpers.ts";
 
 const CLAIM_MS = 1000;
 const TTL_MS = 3000;

@@ -4,7 +4,13 @@ import type { Lease } from "../../../packages/sdk/core/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
 import { serverTimeMicros } from "../../support/redis-server-state.ts";
 import { STALL_MS } from "../../support/timing-tolerance.ts";
-import { createHeldLock, enqueue, grantedAt, killableNetwork, onEveryWaitMode } from "./helpers.ts";
+import {
+  createHeldLock,
+  enqueue,
+  grantedAt,
+  killableNetwork,
+  onEveryWaitMode,
+} from "./waiter-and-queue-helpers.ts";
 
 const CLAIM_MS = 600 + STALL_MS;
 /** How late a poll can be on a busy machine. An extra claim window would add CLAIM_MS. */

@@ -10,7 +10,7 @@ import {
   readState,
   scriptRequests,
   wakeUpAddress,
-} from "./helpers.ts";
+} from "./waiter-and-queue-helpers.ts";
 
 const CLAIM_MS = 300 + 2 * STALL_MS;
 

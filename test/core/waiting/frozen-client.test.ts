@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { adjustableClock, onEveryEngine } from "../../support/fixture.ts";
-import { createHeldLock, enqueue, subscriptions } from "./helpers.ts";
+import { createHeldLock, enqueue, subscriptions } from "./waiter-and-queue-helpers.ts";
 
 /** A network whose open streams stall on each freeze, as on Lambda. */
 function freezable() {

@@ -9,7 +9,7 @@ import {
   scriptRequests,
   subscriptions,
   WAIT_OPTIONS,
-} from "./helpers.ts";
+} from "./waiter-and-queue-helpers.ts";
 
 onEveryEngine("a lease granted to a waiter by notification", (fixture) => {
   const waitingClient = async (name: string, options = {}) => {

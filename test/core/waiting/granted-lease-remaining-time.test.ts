@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { enqueue, listeningClient } from "./helpers.ts";
+import { enqueue, listeningClient } from "./waiter-and-queue-helpers.ts";
 
 const CLAIM_MS = 1000;
 

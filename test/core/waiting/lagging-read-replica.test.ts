@@ -3,7 +3,7 @@ import { afterEach, expect, test, vi } from "vitest";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { upstashStore } from "../../../packages/sdk/stores/upstash/index.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { untilWaiting } from "./helpers.ts";
+import { untilWaiting } from "./waiter-and-queue-helpers.ts";
 
 const SYNC_TOKEN = "upstash-sync-token";
 

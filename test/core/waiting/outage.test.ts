@@ -2,7 +2,14 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { restStore } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { createHeldLock, enqueue, eventually, polling, restOptions, untilWaiting } from "./helpers.ts";
+import {
+  createHeldLock,
+  enqueue,
+  eventually,
+  polling,
+  restOptions,
+  untilWaiting,
+} from "./waiter-and-queue-helpers.ts";
 
 onEveryEngine("waiting for a lock during a database outage", (fixture) => {
   it("a queued waiter keeps waiting and acquires the lock after the outage", async () => {

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, inject, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { createHeldLock, enqueue, listeningClient } from "./helpers.ts";
+import { createHeldLock, enqueue, listeningClient } from "./waiter-and-queue-helpers.ts";
 
 onEveryEngine("acquire() at the end of waitMs", (fixture) => {
   // In real time, the last poll can be late on a busy machine.

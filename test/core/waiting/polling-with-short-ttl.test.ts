@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, inject, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { createHeldLock, enqueue, polling } from "./helpers.ts";
+import { createHeldLock, enqueue, polling } from "./waiter-and-queue-helpers.ts";
 
 onEveryEngine("a polling waiter whose ttlMs is shorter than claimMs", (fixture) => {
   // In real time, a busy machine may delay a poll.

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { faultyFetch } from "../../../packages/dev/testing/index.ts";
 import { createLocks, restStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
-import { createHeldLock, digestRequests, restOptions, untilWaiting } from "./helpers.ts";
+import { createHeldLock, digestRequests, restOptions, untilWaiting } from "./waiter-and-queue-helpers.ts";
 
 type Subscribe = NonNullable<Store["subscribe"]>;
 

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { gate } from "../../support/event-order.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { createHeldLock, eventually, readState } from "./helpers.ts";
+import { createHeldLock, eventually, readState } from "./waiter-and-queue-helpers.ts";
 
 onEveryEngine("onPlace", (f) => {
   it("is called with 'taken' when the caller joins the queue, and isn't called if the lock is free", async () => {

@@ -13,7 +13,7 @@ import {
   subscriptions,
   untilWaiting,
   wakeUpAddress,
-} from "./helpers.ts";
+} from "./waiter-and-queue-helpers.ts";
 
 onEveryEngine("a client's notification stream", (fixture) => {
   const listeners = async (channel: string) =>

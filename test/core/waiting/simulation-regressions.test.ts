@@ -8,7 +8,7 @@ import {
   restStore,
 } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { createHeldLock, digestRequests, enqueue, polling, restOptions } from "./helpers.ts";
+import { createHeldLock, digestRequests, enqueue, polling, restOptions } from "./waiter-and-queue-helpers.ts";
 
 // Bugs found by `npm run simulate`, each with the first seed that showed it.
 onEveryEngine("regressions found by simulation", (fixture) => {

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { LockLostError } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { createHeldLock, enqueue, eventually, readState } from "./helpers.ts";
+import { createHeldLock, enqueue, eventually, readState } from "./waiter-and-queue-helpers.ts";
 
 onEveryEngine("acquire() with steal: true", (f) => {
   it("takes a held lock with a higher fencing token, and the previous holder loses its lease", async () => {

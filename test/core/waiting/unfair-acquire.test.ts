@@ -1,5 +1,11 @@
 import { expect, it } from "vitest";
-import { createHeldLock, enqueue, onEveryWaitMode, readState, untilWaiting } from "./helpers.ts";
+import {
+  createHeldLock,
+  enqueue,
+  onEveryWaitMode,
+  readState,
+  untilWaiting,
+} from "./waiter-and-queue-helpers.ts";
 
 onEveryWaitMode("skipping the queue with fair: false", (fixture, client) => {
   const permits = { permits: 2 };

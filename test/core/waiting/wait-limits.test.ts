@@ -8,7 +8,7 @@ import {
   scriptRequests,
   subscriptions,
   untilWaiting,
-} from "./helpers.ts";
+} from "./waiter-and-queue-helpers.ts";
 
 onEveryWaitMode("wait limits", (fixture, client, way) => {
   it("acquire() with waitMs: 0 makes one attempt and rejects with LockTimeoutError if the lock is held", async () => {

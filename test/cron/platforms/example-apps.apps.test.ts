@@ -11,7 +11,7 @@ import { type Gateway, startGateway } from "../../../packages/dev/gateway/index.
 import { DAY_MS } from "../../../packages/sdk/core/argument-limits.ts";
 import { restStore } from "../../../packages/sdk/core/index.ts";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
-import { examplePath, lambdaFunction, startApp } from "../../platforms/example-harness.ts";
+import { examplePath, lambdaFunction, startApp } from "../../platforms/start-example-apps.ts";
 import { bundleApp } from "../../support/bundle-app.ts";
 import { TOKEN } from "../../support/fixture.ts";
 import { serve } from "../../support/http-server.ts";

@@ -6,7 +6,7 @@ import { answerFor } from "../../../packages/sdk/cron/platforms/index.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { cronClient } from "../client-helpers.ts";
-import { type KnownSchedule, SCHEDULERS, SCHEDULES, type Scheduler } from "./scheduler-models.ts";
+import { type KnownSchedule, SCHEDULERS, SCHEDULES, type Scheduler } from "./simulated-schedulers.ts";
 import { nextMinute, sleepUntil } from "./virtual-time-helpers.ts";
 
 const firing = fc.record({

@@ -65,7 +65,9 @@ export const EXCLUDED_SAMPLES: Readonly<Record<string, readonly string[]>> = {
     "durable-object-admin-secret",
     "fenced-writes-durable-object",
   ],
-  "It needs a service binding, so service-binding.test.ts runs it in workerd.": ["service-client-locks-key"],
+  "It needs a service binding, so cloudflare-service-binding.test.ts runs it in workerd.": [
+    "service-client-locks-key",
+  ],
   "It answers a failure with 200 on purpose, so webhook-recipe.test.ts tests it.": [
     "webhook-answer-quietly",
     "webhook-create-inbox",

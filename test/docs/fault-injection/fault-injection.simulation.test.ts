@@ -2,12 +2,12 @@ import { format } from "node:util";
 import { afterEach, describe, expect, it, onTestFailed, vi } from "vitest";
 import { DAY_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { listPages } from "../../support/pagination.ts";
+import { listPages } from "../../support/read-all-lock-pages.ts";
 import { FAULTS, faultApplies, type Scenario } from "./faults.ts";
 import { loadRecipe, type RecipeExports } from "./load-recipe.ts";
 import { PROVIDER_URL, Provider, sleep } from "./mock-external-service.ts";
 import { mockEnvironment } from "./platform-mocks.ts";
-import { RECIPES, type RecipeSpec } from "./recipe-specs.ts";
+import { RECIPES, type RecipeSpec } from "./recipe-guarantees.ts";
 import { Caller, SECRET, scheduledAt } from "./simulated-callers.ts";
 import { Shutdown } from "./simulated-shutdown.ts";
 

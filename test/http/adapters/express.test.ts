@@ -12,7 +12,13 @@ import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../support/event-order.ts";
 import { serve } from "../../support/http-server.ts";
 import { headersForAnn } from "../payment-app.ts";
-import { createCaller, httpError, nonHttpError, type Options, optionsWith } from "./helpers.ts";
+import {
+  createCaller,
+  httpError,
+  nonHttpError,
+  type Options,
+  optionsWith,
+} from "./express-and-fastify-helpers.ts";
 
 // Tests the ways of responding that are specific to Express.
 

@@ -7,7 +7,13 @@ import { describe, expect, it, onTestFinished, vi } from "vitest";
 import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 import { gate } from "../../support/event-order.ts";
 import { headersForAnn } from "../payment-app.ts";
-import { createCaller, httpError, nonHttpError, type Options, optionsWith } from "./helpers.ts";
+import {
+  createCaller,
+  httpError,
+  nonHttpError,
+  type Options,
+  optionsWith,
+} from "./express-and-fastify-helpers.ts";
 
 // Tests the ways of responding that are specific to Fastify.
 

@@ -10,7 +10,7 @@ import { idempotent, idempotentRun } from "../../../packages/sdk/http/index.ts";
 import { gate } from "../../support/event-order.ts";
 import { serve } from "../../support/http-server.ts";
 import { headersForAnn } from "../payment-app.ts";
-import { httpError, optionsWith } from "./helpers.ts";
+import { httpError, optionsWith } from "./express-and-fastify-helpers.ts";
 
 // After `commit()`, no response lets the handler run again, in any framework.
 

@@ -2,7 +2,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { type App, startApp } from "../../platforms/example-harness.ts";
+import { type App, startApp } from "../../platforms/start-example-apps.ts";
 import { bundleApp } from "../../support/bundle-app.ts";
 import { deployedCompatibility } from "../../support/start-built-worker.ts";
 import { startWorkerd } from "../../support/workerd.ts";

@@ -1,8 +1,8 @@
 import type { RequestListener } from "node:http";
 import { pipeline, Readable } from "node:stream";
 import express, { type ErrorRequestHandler, type RequestHandler, type Response } from "express";
-import { errorStatusOf } from "./scenario-plan.ts";
-import { ScenarioState } from "./scenario-state.ts";
+import { errorStatusOf } from "./random-handler-behaviors.ts";
+import { ScenarioState } from "./state-shared-with-handler.ts";
 
 /** Mimics an error from the http-errors package. */
 export const httpError = (statusCode: number) => Object.assign(new Error("no"), { statusCode, expose: true });

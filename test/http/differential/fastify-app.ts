@@ -5,8 +5,8 @@ import { ReadableStream } from "node:stream/web";
 import { createGzip } from "node:zlib";
 import { type FastifyReply, type FastifyRequest, fastify, type RouteHandlerMethod } from "fastify";
 import { httpError } from "./express-app.ts";
-import { errorStatusOf } from "./scenario-plan.ts";
-import { ScenarioState } from "./scenario-state.ts";
+import { errorStatusOf } from "./random-handler-behaviors.ts";
+import { ScenarioState } from "./state-shared-with-handler.ts";
 
 const scenarioOf = ({ headers }: FastifyRequest) => ScenarioState.of(headers["x-scene"]);
 

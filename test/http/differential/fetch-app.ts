@@ -5,8 +5,8 @@ import { getRequestListener } from "@hono/node-server";
 import { Hono, type MiddlewareHandler } from "hono";
 import { cors } from "hono/cors";
 import { HTTPException } from "hono/http-exception";
-import { errorStatusOf } from "./scenario-plan.ts";
-import { ScenarioState } from "./scenario-state.ts";
+import { errorStatusOf } from "./random-handler-behaviors.ts";
+import { ScenarioState } from "./state-shared-with-handler.ts";
 
 export type Fetch = (request: Request) => Promise<Response>;
 

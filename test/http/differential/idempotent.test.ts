@@ -9,6 +9,7 @@ import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { expressApp } from "./express-app.ts";
 import { fastifyApp } from "./fastify-app.ts";
 import { type Fetch, fetchApp } from "./fetch-app.ts";
+import { OVERSIZED_BYTES, type Plan, plans, REJECTION_STATUSES } from "./random-handler-behaviors.ts";
 import {
   expectSameResponse,
   FRAMING_HEADERS,
@@ -19,9 +20,8 @@ import {
   serveScenarios,
   WAIT_OPTIONS,
   withoutHeaders,
-} from "./scenario-client.ts";
-import { OVERSIZED_BYTES, type Plan, plans, REJECTION_STATUSES } from "./scenario-plan.ts";
-import { ScenarioState } from "./scenario-state.ts";
+} from "./send-and-compare-responses.ts";
+import { ScenarioState } from "./state-shared-with-handler.ts";
 
 // Differential test: each generated handler must respond the same way with and without the wrapper.
 

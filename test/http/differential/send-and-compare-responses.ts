@@ -4,8 +4,8 @@ import { buffer } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
 import { expect } from "vitest";
 import { type RunningServer, serve } from "../../support/http-server.ts";
-import type { Plan } from "./scenario-plan.ts";
-import { ScenarioState } from "./scenario-state.ts";
+import type { Plan } from "./random-handler-behaviors.ts";
+import { ScenarioState } from "./state-shared-with-handler.ts";
 
 export const SECRET = "0123456789abcdef";
 

@@ -5,7 +5,7 @@ import { setImmediate as nextTurn } from "node:timers/promises";
 import { MessageChannel } from "node:worker_threads";
 import { afterAll } from "vitest";
 import { gate } from "../../support/event-order.ts";
-import { BODY_LENGTHS, type Plan } from "./scenario-plan.ts";
+import { BODY_LENGTHS, type Plan } from "./random-handler-behaviors.ts";
 
 const textOf = (bytes: number) => "ab".repeat(bytes / 2);
 

@@ -8,7 +8,7 @@ import { idempotent } from "../../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../support/event-order.ts";
 import { serve } from "../../support/http-server.ts";
-import { WAIT_OPTIONS } from "./scenario-client.ts";
+import { WAIT_OPTIONS } from "./send-and-compare-responses.ts";
 
 // The other files compare what arrives. This one compares when it arrives, and how much is buffered on the way.
 

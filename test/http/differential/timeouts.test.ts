@@ -8,8 +8,8 @@ import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../support/event-order.ts";
 import { serve } from "../../support/http-server.ts";
-import { INCOMPLETE_RESPONSE, send, WAIT_OPTIONS } from "./scenario-client.ts";
-import { oneOf } from "./scenario-plan.ts";
+import { oneOf } from "./random-handler-behaviors.ts";
+import { INCOMPLETE_RESPONSE, send, WAIT_OPTIONS } from "./send-and-compare-responses.ts";
 import { type SlowWork, slowExpressApp, slowFastifyApp, type TimeoutPlan } from "./timeout-apps.ts";
 
 // Tests requests that end without the handler's response. The work must run once, and the key must not stay in

@@ -7,6 +7,7 @@ import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { distantPastHour } from "../../support/timing-tolerance.ts";
 import { expressApp } from "./express-app.ts";
 import { type Fetch, fetchApp } from "./fetch-app.ts";
+import { plans, REJECTION_STATUSES } from "./random-handler-behaviors.ts";
 import {
   expectSameResponse,
   INCOMPLETE_RESPONSE,
@@ -15,9 +16,8 @@ import {
   sendFirst,
   serveScenarios,
   WAIT_OPTIONS,
-} from "./scenario-client.ts";
-import { plans, REJECTION_STATUSES } from "./scenario-plan.ts";
-import { ScenarioState } from "./scenario-state.ts";
+} from "./send-and-compare-responses.ts";
+import { ScenarioState } from "./state-shared-with-handler.ts";
 
 // Runs the handlers from idempotent.test.ts as cron routes, with a separate job per scenario.
 

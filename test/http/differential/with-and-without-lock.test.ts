@@ -4,6 +4,7 @@ import { type Locks, lockedResponse } from "../../../packages/sdk/core/index.ts"
 import { lockRoute } from "../../../packages/sdk/http/hono/index.ts";
 import { onRealEngine } from "../../support/fixture.ts";
 import { fetchApp, type Wrappers } from "./fetch-app.ts";
+import { plans } from "./random-handler-behaviors.ts";
 import {
   expectSameResponse,
   FRAMING_HEADERS,
@@ -13,9 +14,8 @@ import {
   serveScenarios,
   WAIT_OPTIONS,
   withoutHeaders,
-} from "./scenario-client.ts";
-import { plans } from "./scenario-plan.ts";
-import { ScenarioState } from "./scenario-state.ts";
+} from "./send-and-compare-responses.ts";
+import { ScenarioState } from "./state-shared-with-handler.ts";
 
 // Each generated handler must respond the same way with and without a lock.
 

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { createLocks, restStore, type Store } from "../../../packages/sdk/core/index.ts";
-import { killableNetwork, restOptions, untilWaiting } from "../../core/waiting/helpers.ts";
+import { killableNetwork, restOptions, untilWaiting } from "../../core/waiting/waiter-and-queue-helpers.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
 
 /** The limits from guarantee P13. */

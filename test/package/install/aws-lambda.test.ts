@@ -1,7 +1,7 @@
 import { dirname } from "node:path";
 import { text } from "node:stream/consumers";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
-import { examplePath } from "../../platforms/example-harness.ts";
+import { examplePath } from "../../platforms/start-example-apps.ts";
 import { bundleApp } from "../../support/bundle-app.ts";
 import { serve } from "../../support/http-server.ts";
 import { usePackage } from "./consumer-projects.ts";

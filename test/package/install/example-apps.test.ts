@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, it, vi } from "vitest";
 import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
 import { realRedis, startRedisServer } from "../../../packages/dev/testing/node/index.ts";
-import { startPayments } from "../../platforms/example-harness.ts";
+import { startPayments } from "../../platforms/start-example-apps.ts";
 import { usePackage } from "./consumer-projects.ts";
 
 // Follows "Run the example apps" in an empty folder. test/platforms runs the apps whose tools take long to install.

@@ -32,6 +32,7 @@ const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
   ],
   "they test the repository or the Lua sources": [
     "test/docs/pages.",
+    "test/docs/page-links-and-excerpts.",
     "test/docs/readme.",
     "test/docs/bad-day/",
     "test/docs/fault-injection/",

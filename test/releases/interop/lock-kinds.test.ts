@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { eventually } from "../../core/waiting/helpers.ts";
+import { eventually } from "../../core/waiting/waiter-and-queue-helpers.ts";
 import { createLocksForVersion, forEachVersionPair } from "../../support/mixed-versions.ts";
 
 // On a busy machine, a client may claim its grant late.

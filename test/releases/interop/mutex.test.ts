@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { createRandom } from "../../../packages/dev/testing/seeded-random.ts";
 import type { Locks } from "../../../packages/sdk/core/index.ts";
-import { eventually, untilWaiting } from "../../core/waiting/helpers.ts";
+import { eventually, untilWaiting } from "../../core/waiting/waiter-and-queue-helpers.ts";
 import {
   type AcquireStrategy,
   LOCK_CAPACITY,

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { expect, it, vi } from "vitest";
-import { delayed } from "../../once/client-helpers.ts";
+import { delayed } from "../../once/request-mode-helpers.ts";
 import { gate } from "../../support/event-order.ts";
 import { createStoreForVersion, forEachRelease, type PackageVersion } from "../../support/mixed-versions.ts";
 

@@ -1,9 +1,9 @@
 import type { Hono } from "hono";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { Client } from "../../../packages/sdk/client/index.ts";
-import { inspectKey } from "../../../packages/sdk/once/admin-key-actions.ts";
+import { inspectKey } from "../../../packages/sdk/once/admin-inspect-and-forget.ts";
 import type { LockServiceOptions } from "../../../packages/service/server/index.ts";
-import { eventually } from "../../core/waiting/helpers.ts";
+import { eventually } from "../../core/waiting/waiter-and-queue-helpers.ts";
 import { onRealEngine, TOKEN } from "../../support/fixture.ts";
 import { currentVersion, type PackageVersion, releases, versionPairs } from "../../support/mixed-versions.ts";
 

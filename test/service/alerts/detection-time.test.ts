@@ -1,6 +1,12 @@
 import { describe, expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { DAY_LONG_LEASE, MINUTE_MS, sleep, startAlertsFixture, tenantHeader } from "./fixture.ts";
+import {
+  DAY_LONG_LEASE,
+  MINUTE_MS,
+  sleep,
+  startAlertsFixture,
+  tenantHeader,
+} from "./service-with-webhook-fixture.ts";
 
 onEveryEngine("alerts", (fixture) => {
   describe("about jobs", () => {

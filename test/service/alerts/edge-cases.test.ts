@@ -1,7 +1,13 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { startVirtualGateway } from "../../support/virtual-time/socketless-gateway.ts";
-import { DAY_LONG_LEASE, MINUTE_MS, sleep, startAlertsFixture, tenantHeader } from "./fixture.ts";
+import {
+  DAY_LONG_LEASE,
+  MINUTE_MS,
+  sleep,
+  startAlertsFixture,
+  tenantHeader,
+} from "./service-with-webhook-fixture.ts";
 
 onEveryEngine("alert edge cases", (fixture) => {
   describe("when a problem ends", () => {

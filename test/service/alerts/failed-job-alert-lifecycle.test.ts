@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { MINUTE_MS, sleep, startAlertsFixture } from "./fixture.ts";
+import { MINUTE_MS, sleep, startAlertsFixture } from "./service-with-webhook-fixture.ts";
 
 const DAY_MS = 86_400_000;
 

@@ -3,7 +3,7 @@ import { createLocks, foundQuorum, quorumStore, restStore } from "../../../packa
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { startVirtualGateway } from "../../support/virtual-time/socketless-gateway.ts";
-import { MINUTE_MS, sleep, startAlertsFixture } from "./fixture.ts";
+import { MINUTE_MS, sleep, startAlertsFixture } from "./service-with-webhook-fixture.ts";
 
 /** Starts a service on a quorum, and a cron client that uses the same nodes for locks. */
 async function startOnQuorum(fixture: Fixture, { nodeCount = 3, otherKeys = 0 } = {}) {

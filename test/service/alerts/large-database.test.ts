@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { DAY_LONG_LEASE, MINUTE_MS, sleep, startAlertsFixture } from "./fixture.ts";
+import { DAY_LONG_LEASE, MINUTE_MS, sleep, startAlertsFixture } from "./service-with-webhook-fixture.ts";
 
 const SORTED = "/v1/locks?sort=name";
 const names = ({ json }: { json: { locks: { name: string }[] } }) => json.locks.map(({ name }) => name);

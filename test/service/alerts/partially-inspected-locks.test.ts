@@ -1,6 +1,12 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { type AlertsFixture, DAY_LONG_LEASE, MINUTE_MS, sleep, startAlertsFixture } from "./fixture.ts";
+import {
+  type AlertsFixture,
+  DAY_LONG_LEASE,
+  MINUTE_MS,
+  sleep,
+  startAlertsFixture,
+} from "./service-with-webhook-fixture.ts";
 
 const SHORT = { ttlMs: 10 * MINUTE_MS, renew: false } as const;
 

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { DAY_LONG_LEASE, MINUTE_MS, sleep, startAlertsFixture } from "./fixture.ts";
+import { DAY_LONG_LEASE, MINUTE_MS, sleep, startAlertsFixture } from "./service-with-webhook-fixture.ts";
 
 onEveryEngine("the lock service when Redis is out of memory", (fixture) => {
   async function fill(): Promise<void> {

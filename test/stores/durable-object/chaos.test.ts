@@ -2,8 +2,8 @@ import { expect, it, vi } from "vitest";
 import { checkHistory, type HistoryEvent } from "../../../packages/dev/testing/history/index.ts";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
+import { hold, type ObservedLease } from "./support/hold-and-record-lease.ts";
 import { callInWorker, objectControls, objectStore, WAIT_OPTIONS } from "./support/object-helpers.ts";
-import { hold, type ObservedLease } from "./support/observed-lease.ts";
 import { withRuntime } from "./support/workerd-process.ts";
 
 const ROUNDS = 3;

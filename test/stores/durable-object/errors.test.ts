@@ -13,7 +13,7 @@ import {
 } from "../../../packages/sdk/stores/durable-object/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { lockService } from "../../../packages/service/server/index.ts";
-import { callObject, forwardingBinding } from "./support/forwarding-binding.ts";
+import { callObject, forwardingBinding } from "./support/node-to-workerd-binding.ts";
 import { callInWorker, objectControls, START_MS } from "./support/object-helpers.ts";
 import { withRuntime } from "./support/workerd-process.ts";
 

@@ -1,8 +1,8 @@
 import { expect, it } from "vitest";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { durableObjectStore } from "../../../packages/sdk/stores/durable-object/index.ts";
-import { captureWarnings, outcomeOf } from "../../core/fail-open/helpers.ts";
-import { forwardingBinding } from "./support/forwarding-binding.ts";
+import { captureWarnings, outcomeOf } from "../../core/fail-open/outage-and-outcome-helpers.ts";
+import { forwardingBinding } from "./support/node-to-workerd-binding.ts";
 import { withRuntime } from "./support/workerd-process.ts";
 
 captureWarnings();

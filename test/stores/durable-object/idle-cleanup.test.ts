@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
 import { manualClock } from "../../../packages/dev/testing/index.ts";
-import { mutex, UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/attempt-types.ts";
+import { mutex, UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
 import { lockCommands } from "../../../packages/sdk/core/commands/lock-scripts.ts";
 import { createLocks, systemClock } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";

@@ -3,7 +3,7 @@ import { manualClock } from "../../../packages/dev/testing/index.ts";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
-import { listPages } from "../../support/pagination.ts";
+import { listPages } from "../../support/read-all-lock-pages.ts";
 import { objectControls, objectStore, START_MS } from "./support/object-helpers.ts";
 import { withRuntime } from "./support/workerd-process.ts";
 

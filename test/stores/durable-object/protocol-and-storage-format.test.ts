@@ -9,14 +9,14 @@ import { FORMAT_VERSION } from "../../../packages/sdk/stores/durable-object/stor
 import {
   decodeTaggedJson,
   encodeTaggedJson,
-} from "../../../packages/sdk/stores/durable-object/tagged-json.ts";
+} from "../../../packages/sdk/stores/durable-object/type-preserving-json.ts";
 import {
   PROTOCOL_VERSION,
   STUB_REQUEST_URL,
   VERSION_HEADER,
 } from "../../../packages/sdk/stores/durable-object/wire-protocol.ts";
 import { COMMANDS } from "../../../packages/sdk/stores/memory/command-registry.ts";
-import { callObject } from "./support/forwarding-binding.ts";
+import { callObject } from "./support/node-to-workerd-binding.ts";
 import { objectControls, objectStore, START_MS } from "./support/object-helpers.ts";
 import type { SerializedResponse } from "./support/worker-messages.ts";
 import { withRuntime } from "./support/workerd-process.ts";

@@ -4,7 +4,7 @@ import { createClient } from "redis";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { createLocks, type Store } from "../../../packages/sdk/core/index.ts";
 import { ioredisStore, nodeRedisStore } from "../../../packages/sdk/stores/redis/index.ts";
-import { captureWarnings, outcomeOf } from "../../core/fail-open/helpers.ts";
+import { captureWarnings, outcomeOf } from "../../core/fail-open/outage-and-outcome-helpers.ts";
 
 captureWarnings();
 

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, expect, it } from "vitest";
 import { gate } from "../event-order.ts";
-import { onAttemptFailure } from "../retry-isolation.ts";
+import { onAttemptFailure } from "../isolate-failed-test-attempts.ts";
 
 // `test/tooling/test-retries.test.ts` runs these tests individually with one retry.
 

@@ -4,7 +4,7 @@ export default defineConfig({
   test: {
     root: import.meta.dirname,
     include: ["*.sample.ts"],
-    setupFiles: ["../retry-isolation-hook.ts"],
+    setupFiles: ["../isolate-test-attempts-hook.ts"],
     retry: 1,
   },
 });

@@ -4,8 +4,8 @@ import { startWorkerd } from "../../../test/support/workerd.ts";
 import { objectPrice, upstashPrice } from "../../costs/provider-prices.ts";
 import type { AddMetric } from "../benchmark-runner.ts";
 import type { Network } from "../start-simulated-network.ts";
+import type { Usage } from "./worker/billed-usage-meter.ts";
 import type { OperationRequest, Operations } from "./worker/index.ts";
-import type { Usage } from "./worker/metered-object.ts";
 import type { StoreName } from "./worker/stores.ts";
 
 /** What a provider bills. Upstash omits `rows`, and Cloudflare omits `commands`. */

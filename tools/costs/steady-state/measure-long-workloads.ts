@@ -1,5 +1,5 @@
 import { createClient } from "../../../packages/sdk/client/index.ts";
-import { UseLockStore } from "../../../packages/sdk/client/react/use-lock-store.ts";
+import { UseLockStore } from "../../../packages/sdk/client/react/use-lock-external-store.ts";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { cloudflareCron } from "../../../packages/sdk/cron/platforms/index.ts";

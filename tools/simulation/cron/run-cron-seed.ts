@@ -10,10 +10,10 @@ import type { Cron, Once } from "../../../packages/sdk/cron/index.ts";
 import type { CodeUnderTest } from "../code-under-test.ts";
 import { withEventLimit } from "../run-clients.ts";
 import type { RunOptions, RunResult } from "../run-seed.ts";
+import { type CronScenario, type CronScenarioKind, generateScenario, SKEW_MS } from "./generate-scenario.ts";
 import { type Checker, createChecker } from "./guarantee-checker.ts";
-import { simulateOutages } from "./outage-phase.ts";
 import { TASK_KEY } from "./parse-script-requests.ts";
-import { type CronScenario, type CronScenarioKind, generateScenario, SKEW_MS } from "./scenario.ts";
+import { simulateOutages } from "./simulate-missed-deliveries.ts";
 
 /** Faults that break mutual exclusion for any lock in this database. See docs/guarantees.md. */
 const EXCLUSION_BREAKING_FAULTS: readonly FaultKind[] = ["lose-data", "failover", "step-server-clock"];

@@ -2,8 +2,8 @@ import { createRandom, type Simulation } from "../../../packages/dev/testing/sim
 import { hasCode } from "../../../packages/sdk/core/errors.ts";
 import type { CronRunOptions, Missed } from "../../../packages/sdk/cron/index.ts";
 import type { CodeUnderTest } from "../code-under-test.ts";
+import type { CronScenario } from "./generate-scenario.ts";
 import { parseTaskRequest } from "./parse-script-requests.ts";
-import type { CronScenario } from "./scenario.ts";
 
 // The final phase of a cron simulation drops entire deliveries and checks that the job reports them. Random fault
 // injection has stopped by then, because any fault could excuse a missing report.

@@ -9,7 +9,7 @@ import { bundleProgram } from "../../../scripts/bundle.ts";
 import { generate } from "../../../scripts/lua/generate-script-modules.ts";
 import { readFile, SDK } from "../../../scripts/lua/source-files.ts";
 import type { CodeUnderTest } from "../code-under-test.ts";
-import type { SimulationKind } from "../lock-primitives.ts";
+import type { SimulationKind } from "../requests-by-lock-kind.ts";
 import type { ScenarioName } from "../scenarios.ts";
 
 /** A deliberate bug that the simulation must detect. */

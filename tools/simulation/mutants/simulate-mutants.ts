@@ -1,7 +1,7 @@
 import { FAULT_KINDS } from "../../../packages/dev/testing/simulation/index.ts";
-import type { SimulationKind } from "../lock-primitives.ts";
-import { PRIMITIVE_NAMES } from "../lock-primitives.ts";
 import type { SimulateOptions } from "../options.ts";
+import type { SimulationKind } from "../requests-by-lock-kind.ts";
+import { PRIMITIVE_NAMES } from "../requests-by-lock-kind.ts";
 import type { RunOptions } from "../run-seed.ts";
 import { openThread, type RunOutcome, type Thread } from "../worker-thread-pool.ts";
 import { MUTANTS } from "./list/index.ts";

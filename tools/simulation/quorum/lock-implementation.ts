@@ -1,8 +1,8 @@
 import type { AcquireOptions, Locks, TryAcquireOptions } from "../../../packages/sdk/core/index.ts";
 import { type CodeUnderTest, createStores, openLocks } from "../code-under-test.ts";
 import type { ClientContext, LockImplementation } from "../lock-implementation.ts";
-import { type LockRequest, PRIMITIVES } from "../lock-primitives.ts";
-import type { QuorumScenario } from "./scenario.ts";
+import { type LockRequest, PRIMITIVES } from "../requests-by-lock-kind.ts";
+import type { QuorumScenario } from "./generate-scenario.ts";
 
 /** Each client has its own SDK instance and store, backed by the same nodes. */
 export interface QuorumImplementation extends LockImplementation {

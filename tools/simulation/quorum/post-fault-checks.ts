@@ -2,7 +2,7 @@ import type { Violation } from "../../../packages/dev/testing/history/index.ts";
 import type { SimulatedClient, Simulation } from "../../../packages/dev/testing/simulation/index.ts";
 import type { Locks } from "../../../packages/sdk/core/index.ts";
 import { NAMESPACE } from "../code-under-test.ts";
-import { maxRecoveryMs, type QuorumScenario } from "./scenario.ts";
+import { maxRecoveryMs, type QuorumScenario } from "./generate-scenario.ts";
 
 interface FinalPhaseOptions {
   readonly simulation: Simulation;

@@ -14,10 +14,10 @@ import { createRecorder, type Recorder } from "../history-recorder.ts";
 import { runClients } from "../run-clients.ts";
 import type { RunOptions, RunResult } from "../run-seed.ts";
 import { createResource } from "./fenced-resource.ts";
+import { FAULT_FREE_MS, FAULTS_MS, generateScenario, maxRecoveryMs } from "./generate-scenario.ts";
 import { checkQuorum, watchGrants, watchLeftovers } from "./history-checks.ts";
 import { createQuorumImplementation } from "./lock-implementation.ts";
 import { runFinalPhase } from "./post-fault-checks.ts";
-import { FAULT_FREE_MS, FAULTS_MS, generateScenario, maxRecoveryMs } from "./scenario.ts";
 
 /** Maximum time for all waits to finish after the faults, even behind abandoned holders that keep renewing. */
 const SETTLE_MS = 1_500_000;

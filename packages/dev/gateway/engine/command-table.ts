@@ -29,9 +29,9 @@ const toFieldMap = (reply: Reply | undefined): Map<string, Reply> => {
 
 /**
  * Encodes a key specification as seven comma-separated values, which the Lua function `undeclared` in
- * `key-check-prologue.ts` reads. The first three say where the keys start: at an index or after a keyword. The other
- * four say which arguments are keys: a range, or a count given in an argument. Returns an empty array for other kinds
- * of specifications.
+ * `lua-declared-keys-check.ts` reads. The first three say where the keys start: at an index or after a keyword. The
+ * other four say which arguments are keys: a range, or a count given in an argument. Returns an empty array for other
+ * kinds of specifications.
  */
 const encodeKeySpec = (reply: Reply): string[] => {
   const spec = toFieldMap(reply);

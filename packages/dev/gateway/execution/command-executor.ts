@@ -12,7 +12,7 @@ import {
   KeyLockingEmulator,
   type KeyLockingOptions,
   type PreparedCommand,
-} from "../scripts/emulate-key-locking.ts";
+} from "../scripts/emulate-key-locking-flag.ts";
 import { type FindScriptFault, ScriptFaultInjector } from "../scripts/fault-injector.ts";
 
 /** Redis's full NOSCRIPT error. Valkey omits "Please use EVAL.", but clients compare the whole message. */

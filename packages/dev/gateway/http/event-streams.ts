@@ -4,6 +4,7 @@ import type { GatewayResponse, Reply } from "../encode-reply.ts";
 import { ErrorReply } from "../engine/redis-connection.ts";
 import type { FaultRequest } from "../execution/fault-registry.ts";
 import { runWithFaults } from "../execution/inject-fault.ts";
+import { RequestProblem } from "./http-error.ts";
 import { decodeSegment } from "./parse-request.ts";
 import {
   type AuthorizedContext,
@@ -11,7 +12,6 @@ import {
   type GatewayDeps,
   httpFaultTransport,
 } from "./request-context-and-auth.ts";
-import { RequestProblem } from "./request-problem.ts";
 
 const EVENT_STREAM_HEADERS = {
   ...CORS_HEADERS,

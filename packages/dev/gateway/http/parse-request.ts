@@ -3,7 +3,7 @@ import { isLosslessNumber, parse } from "lossless-json";
 import type { RequestKind } from "../encode-reply.ts";
 import { type Command, createCommand } from "../engine/command-table.ts";
 import type { CommandArgument } from "../engine/redis-connection.ts";
-import { RequestProblem } from "./request-problem.ts";
+import { RequestProblem } from "./http-error.ts";
 
 /** Returns an argument as the client wrote it. Parsing 12345678901234567890 or 1.10 as a number would change it. */
 const toArgument = (jsonValue: unknown): string => {

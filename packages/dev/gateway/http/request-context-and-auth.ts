@@ -9,8 +9,8 @@ import type { FaultRegistry } from "../execution/fault-registry.ts";
 import type { FaultTransport } from "../execution/inject-fault.ts";
 import type { UsageMeter } from "../execution/usage-meter.ts";
 import type { GatewayToken, TokenAccess } from "../options.ts";
+import { RequestProblem } from "./http-error.ts";
 import type { ParsedRequestUrl } from "./parse-request.ts";
-import { RequestProblem } from "./request-problem.ts";
 
 export interface GatewayDeps {
   engine: Engine;

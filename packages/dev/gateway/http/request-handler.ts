@@ -12,6 +12,7 @@ import { EngineUnavailableError } from "../engine/redis-connection.ts";
 import type { Fault } from "../execution/fault-registry.ts";
 import { runWithFaults } from "../execution/inject-fault.ts";
 import { parseStreamCommand, serveStream } from "./event-streams.ts";
+import { RequestProblem } from "./http-error.ts";
 import { parseRequestUrl, readBody, readCommands } from "./parse-request.ts";
 import {
   type AuthorizedContext,
@@ -23,7 +24,6 @@ import {
   httpFaultTransport,
   type RequestContext,
 } from "./request-context-and-auth.ts";
-import { RequestProblem } from "./request-problem.ts";
 
 const errorResponse = (error: unknown): GatewayResponse => {
   let [status, text] = [500, "ERR internal gateway error"];

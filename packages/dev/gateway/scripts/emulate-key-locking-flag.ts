@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import type { Reply } from "../encode-reply.ts";
 import { type Command, type CommandTable, lowercaseArg } from "../engine/command-table.ts";
 import type { CommandArgument } from "../engine/redis-connection.ts";
-import { createPrologueBuilder, type PrologueBuilder, rewriteSource } from "./key-check-prologue.ts";
+import { createPrologueBuilder, type PrologueBuilder, rewriteSource } from "./lua-declared-keys-check.ts";
 
 /** Maximum number of cached digests. After eviction, the client gets NOSCRIPT and resends the source. */
 const MAX_CACHED_DIGESTS = 10_000;

@@ -1,7 +1,7 @@
 import type { Command } from "../engine/command-table.ts";
 import type { CommandEngine } from "../engine/redis-backend.ts";
 import type { CommandArgument, CommandRunner } from "../engine/redis-connection.ts";
-import { type PreparedCommand, setInLruCache, sha1 } from "./emulate-key-locking.ts";
+import { type PreparedCommand, setInLruCache, sha1 } from "./emulate-key-locking-flag.ts";
 import {
   type ScriptFaultOptions,
   type ScriptOutcome,

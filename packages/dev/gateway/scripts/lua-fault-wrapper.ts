@@ -1,5 +1,5 @@
 import type { CommandArgument } from "../engine/redis-connection.ts";
-import { READONLY_TABLE_LUA, rewriteSource, toOneLine } from "./key-check-prologue.ts";
+import { READONLY_TABLE_LUA, rewriteSource, toOneLine } from "./lua-declared-keys-check.ts";
 
 /** How far a script ran. */
 export interface ScriptRun {

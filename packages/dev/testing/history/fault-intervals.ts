@@ -125,7 +125,9 @@ export class FaultIndex {
     );
   }
 
-  /** Faults between `windowStart` and `windowEnd` affecting the client or a server hosting one of its locks. Costs O(n). */
+  /**
+   * Faults between `windowStart` and `windowEnd` affecting the client or a server hosting one of its locks. Costs O(n).
+   */
   during({ client, names }: ClientAndLocks, windowStart: number, windowEnd: number): Fault[] {
     return this.all.filter(
       (fault) =>

@@ -1,9 +1,9 @@
 import { buildResponse, errorBody, type Reply } from "../../gateway/encode-reply.ts";
 import type { CommandTable } from "../../gateway/engine/command-table.ts";
 import type { CommandArgument } from "../../gateway/engine/redis-connection.ts";
+import { RequestProblem } from "../../gateway/http/http-error.ts";
 import { parseRequestUrl, readCommands } from "../../gateway/http/parse-request.ts";
-import { RequestProblem } from "../../gateway/http/request-problem.ts";
-import { KeyLockingEmulator, sha1 } from "../../gateway/scripts/emulate-key-locking.ts";
+import { KeyLockingEmulator, sha1 } from "../../gateway/scripts/emulate-key-locking-flag.ts";
 import type { FindScriptFault } from "../../gateway/scripts/fault-injector.ts";
 import { unwrapScriptReply, wrapWithFaults } from "../../gateway/scripts/lua-fault-wrapper.ts";
 import type { BufferedRequest } from "../buffer-fetch-request.ts";

@@ -41,8 +41,8 @@ interface Socket {
 let modulePromise: Promise<WebAssembly.Module> | undefined;
 
 /**
- * Starts a server whose clock is `getWallTimeMs`, in milliseconds since the epoch (fractions represent microseconds). It uses
- * no disk or external randomness, so the same calls at the same times return the same replies.
+ * Starts a server whose clock is `getWallTimeMs`, in milliseconds since the epoch (fractions represent microseconds).
+ * It uses no disk or external randomness, so the same calls at the same times return the same replies.
  */
 export async function bootValkey(getWallTimeMs: () => number): Promise<Valkey> {
   modulePromise ??= findValkeyWasm()

@@ -1,8 +1,8 @@
 import { buildResponse, errorBody, type Reply, toPlainValue } from "../../gateway/encode-reply.ts";
 import type { CommandEngine } from "../../gateway/engine/redis-backend.ts";
 import { CommandExecutor, readServerInfo } from "../../gateway/execution/command-executor.ts";
+import { RequestProblem } from "../../gateway/http/http-error.ts";
 import { parseRequestUrl, readCommands } from "../../gateway/http/parse-request.ts";
-import { RequestProblem } from "../../gateway/http/request-problem.ts";
 import type { FindScriptFault } from "../../gateway/scripts/fault-injector.ts";
 import type { BufferedRequest } from "../buffer-fetch-request.ts";
 import { createCarryOut, type ThenableResponse } from "./deprecated.ts";

@@ -3,8 +3,8 @@ import type { LeaseState } from "../../core/lease/lease-state.ts";
 import { extendCalls } from "../transport/build-requests.ts";
 import { readRemainingMs } from "../transport/parse-responses.ts";
 import type { Transport } from "../transport/transport.ts";
-import { pageClock } from "./page-clock.ts";
 import { pageWorker } from "./timer-worker.ts";
+import { pageClock } from "./worker-timer-clock.ts";
 
 /** Interval between the page's heartbeats to the worker. */
 const HEARTBEAT_INTERVAL_MS = 1000;

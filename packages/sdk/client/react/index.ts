@@ -3,5 +3,5 @@
 export type { LockState } from "./lock-state.ts";
 export { LocksProvider, type LocksProviderProps } from "./locks-provider.ts";
 export { type UseLock, type UseLockOptions, useLock } from "./use-lock.ts";
-export type { LockOthers } from "./use-lock-store.ts";
+export type { LockOthers } from "./use-lock-external-store.ts";
 export { useWatchedLocks } from "./use-watched-locks.ts";

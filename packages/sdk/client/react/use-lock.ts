@@ -4,7 +4,7 @@ import type { AcquireOptions, Lease, Renewal } from "../../core/index.ts";
 import { checkIdleOptions, type IdleOptions } from "../page/user-idle-timer.ts";
 import type { LockState } from "./lock-state.ts";
 import { useProvidedLocks } from "./locks-provider.ts";
-import { type LockOthers, UseLockStore } from "./use-lock-store.ts";
+import { type LockOthers, UseLockStore } from "./use-lock-external-store.ts";
 
 const DEFAULT_TTL_MS = 15_000;
 

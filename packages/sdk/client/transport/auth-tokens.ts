@@ -117,8 +117,8 @@ const CHECK_INTERVAL_MS = 2000;
 
 /**
  * Keeps the token fresh while the page has anything to release, even if it isn't sending requests. A closing page needs
- * a token to release its locks and has no time to fetch one. Call the returned function whenever `isTokenNeeded` may have
- * become true.
+ * a token to release its locks and has no time to fetch one. Call the returned function whenever `isTokenNeeded` may
+ * have become true.
  */
 export function tokenRefresher(tokens: TokenSource, clock: Clock, isTokenNeeded: () => boolean): () => void {
   let isRefreshScheduled = false;

@@ -1,4 +1,4 @@
-import type { AttemptTerms, Claim, Target } from "../../core/commands/attempt-types.ts";
+import type { AttemptTerms, Claim, Target } from "../../core/commands/acquire-attempt-fields.ts";
 import type { NameQuery } from "../../core/commands/lock-commands.ts";
 import { invalid } from "../../core/errors.ts";
 import type {

@@ -1,4 +1,4 @@
-import type { LockKind } from "../../core/commands/attempt-types.ts";
+import type { LockKind } from "../../core/commands/acquire-attempt-fields.ts";
 
 // The request and response fields the client uses. The service depends on the SDK, so its schemas can't be imported
 // here. `test/client/protocol-types.test.ts` type-checks the two against each other.

@@ -1,9 +1,9 @@
 import { abortWith, guardSignal } from "../../core/abort-signals.ts";
 import type { Locks } from "../../core/create-locks.ts";
+import { startCallback } from "../../core/lease/extend-before-callback.ts";
 import { keepAlive, releaseAfterCallback } from "../../core/lease/held-lease.ts";
 import type { Lease } from "../../core/lease/lease.ts";
-import { startCallback } from "../../core/lease/start-callback.ts";
-import type { LockSource } from "../resolve-and-acquire.ts";
+import type { LockSource } from "../resolve-client-and-acquire.ts";
 
 /** A client as passed to the constructor. */
 export type Client = LockSource<Locks>;

@@ -4,14 +4,14 @@ import { invalid } from "../../core/errors.ts";
 import { checkNames } from "../../core/kinds/acquire-all.ts";
 import { checkTtl } from "../../core/lease/acquire-options.ts";
 import { toLockName } from "../normalize-arguments.ts";
-import { resolveLocks, tryThenWait } from "../resolve-and-acquire.ts";
+import { resolveLocks, tryThenWait } from "../resolve-client-and-acquire.ts";
 import { collectVotes, majoritySize, type VoteResult } from "./collect-votes.ts";
 import { ErrorEmitter } from "./error-emitter.ts";
 import { type AttemptStats, ExecutionError, failedVoteError, ResourceLockedError } from "./errors.ts";
 import { type Client, type ExecutionStats, Holding, type RedlockAbortSignal } from "./held-lock.ts";
 import { parseSettings, retryPauseMs, type Settings, totalWaitMs } from "./settings.ts";
 
-export type { LockSource, RestEndpoint, UpstashRedisClient } from "../resolve-and-acquire.ts";
+export type { LockSource, RestEndpoint, UpstashRedisClient } from "../resolve-client-and-acquire.ts";
 export type { Client, ClientExecutionResult, ExecutionStats, RedlockAbortSignal } from "./held-lock.ts";
 export type { Settings } from "./settings.ts";
 export { ExecutionError, Redlock as default, ResourceLockedError };

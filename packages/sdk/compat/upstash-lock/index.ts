@@ -6,9 +6,9 @@ import type { Lease } from "../../core/lease/lease.ts";
 import { checkName } from "../../core/lock-names-and-keys.ts";
 import { checkKnown, checkMs } from "../../core/validate-arguments.ts";
 import { checkAtLeast, checkDelay, toLockName, totalRetryMs } from "../normalize-arguments.ts";
-import { type LockSource, resolveLocks, tryThenWait } from "../resolve-and-acquire.ts";
+import { type LockSource, resolveLocks, tryThenWait } from "../resolve-client-and-acquire.ts";
 
-export type { LockSource, RestEndpoint, UpstashRedisClient } from "../resolve-and-acquire.ts";
+export type { LockSource, RestEndpoint, UpstashRedisClient } from "../resolve-client-and-acquire.ts";
 
 /** How long a `Lock` waits, expressed as `@upstash/lock` retry settings. */
 export interface RetryConfig {

@@ -1,4 +1,4 @@
-import type { Target } from "../commands/attempt-types.ts";
+import type { Target } from "../commands/acquire-attempt-fields.ts";
 import { invalid } from "../errors.ts";
 import {
   type AcquireOptions,
@@ -9,7 +9,7 @@ import {
   type TryAcquireOptions,
 } from "../lease/acquire-options.ts";
 import type { Lease } from "../lease/lease.ts";
-import { createNestedLease } from "../lease/nested.ts";
+import { createNestedLease } from "../lease/reentrant-lease.ts";
 import { acquire, tryAcquire } from "../queue/acquire.ts";
 import { checkObject } from "../validate-arguments.ts";
 import type { ClientContext } from "./client-context.ts";

@@ -1,4 +1,4 @@
-import { mutex } from "../commands/attempt-types.ts";
+import { mutex } from "../commands/acquire-attempt-fields.ts";
 import type {
   AcquireArguments,
   PiggybackAcquireReply,

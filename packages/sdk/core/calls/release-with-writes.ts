@@ -2,7 +2,7 @@ import type { RetryReporting } from "../commands/piggyback-scripts.ts";
 import { HoldfastError, hasCode, LockLostError, UnacknowledgedError, withLockNames } from "../errors.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import { requestFailedMessage } from "../store/redact-secrets.ts";
-import { releaseWithPiggyback, type SendPiggybackRelease } from "./piggyback-acquire-release.ts";
+import { releaseWithPiggyback, type SendPiggybackRelease } from "./piggyback-on-lock-requests.ts";
 
 // The client side of `lib/write-once.lua`, shared by `update` and `transaction`.
 

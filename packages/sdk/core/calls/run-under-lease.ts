@@ -1,10 +1,10 @@
 import { WORKER_WAIT_UNTIL_HINT } from "../background-work.ts";
 import { invalid, restoreAbortReason } from "../errors.ts";
 import { checkReleaseMode, type ReleaseMode } from "../lease/acquire-options.ts";
+import { startCallback } from "../lease/extend-before-callback.ts";
 import { keepAlive, releaseAfterCallback } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
-import { getOutermostLease } from "../lease/nested.ts";
-import { startCallback } from "../lease/start-callback.ts";
+import { getOutermostLease } from "../lease/reentrant-lease.ts";
 import type { ClientContext } from "./client-context.ts";
 
 // Shared by the methods that take a callback: `request`, `update`, and `transaction`.
@@ -30,8 +30,8 @@ export async function runToCompletion<T>(
   operation: () => Promise<T>,
 ): Promise<T> {
   let markOperationEnded = () => {};
-  // Give `background` a separate promise instead of the one `operation` returns. Async stack traces only follow promises
-  // that nothing else awaits.
+  // Give `background` a separate promise instead of the one `operation` returns. Async stack traces only follow
+  // promises that nothing else awaits.
   clientContext.current.manager.background(
     new Promise<void>((resolve) => {
       markOperationEnded = resolve;

@@ -1,6 +1,6 @@
 import { cancellationKeys } from "../lock-names-and-keys.ts";
 import type { RunOptions, Store } from "../store/store.ts";
-import { type AttemptTerms, type Claim, encodeQueueEntry, type Target } from "./attempt-types.ts";
+import { type AttemptTerms, type Claim, encodeQueueEntry, type Target } from "./acquire-attempt-fields.ts";
 import { hasOneSlot } from "./cluster-slots.ts";
 
 /**

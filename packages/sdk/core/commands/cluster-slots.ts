@@ -48,8 +48,8 @@ export const MAX_LOCKS_PER_WRITE = 50;
 const MAX_LOCKS_PER_READ = 100;
 
 /**
- * Sends one request per slot with up to `maxGroupSize` rows each, falling back to one request per row after a cross-slot
- * error. Returns results in the order of `items`.
+ * Sends one request per slot with up to `maxGroupSize` rows each, falling back to one request per row after a
+ * cross-slot error. Returns results in the order of `items`.
  */
 export async function requestPerSlot<Item, T>(
   store: Store,

@@ -2,7 +2,7 @@ import { DAY_MS } from "../argument-limits.ts";
 import { HoldfastError } from "../errors.ts";
 import type { Reply } from "../store/store.ts";
 import type { Json, LeaseMode } from "../types.ts";
-import type { LockKind } from "./attempt-types.ts";
+import type { LockKind } from "./acquire-attempt-fields.ts";
 
 /** The state of a busy lock. Durations are in milliseconds. */
 export interface Busy {

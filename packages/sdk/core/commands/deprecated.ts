@@ -45,7 +45,7 @@ export {
 export {
   /** @deprecated Internal helper with no replacement. */
   checkKeepsValues,
-} from "../store/wrong-client-error.ts";
+} from "../store/wrong-redis-client-error.ts";
 export {
   /** @deprecated Internal helper with no replacement. */
   checkFlag,
@@ -69,7 +69,7 @@ export {
   type AttemptTerms as Wish,
   /** @deprecated Internal helper with no replacement. */
   randomToken as token,
-} from "./attempt-types.ts";
+} from "./acquire-attempt-fields.ts";
 export type {
   /** @deprecated Internal helper with no replacement. */
   Leftover,

@@ -8,7 +8,7 @@ export type { EventListener } from "../events.ts";
 export { checkName, checkNamespace, decodeName, encodeName } from "../lock-names-and-keys.ts";
 export type { RunOptions, Subscribe, Subscription } from "../store/store.ts";
 export type { AcquireMode } from "./acquire-arguments.ts";
-export type { AttemptTerms, Claim, LockKind, Target } from "./attempt-types.ts";
+export type { AttemptTerms, Claim, LockKind, Target } from "./acquire-attempt-fields.ts";
 export type { SlotOf } from "./cluster-slots.ts";
 export type {
   AcquireAllReply,

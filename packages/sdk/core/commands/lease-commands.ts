@@ -1,6 +1,6 @@
 import type { RunOptions } from "../store/store.ts";
 import type { AcquireArguments, AcquireMode } from "./acquire-arguments.ts";
-import type { AttemptTerms, Claim, Target } from "./attempt-types.ts";
+import type { AttemptTerms, Claim, Target } from "./acquire-attempt-fields.ts";
 import type { SlotOf } from "./cluster-slots.ts";
 import type { AcquireReply } from "./decode-replies.ts";
 import type { ValueCommands } from "./update-value-commands.ts";

@@ -9,7 +9,7 @@ import {
   mutex,
   type Target,
   UNQUEUED_TERMS,
-} from "./attempt-types.ts";
+} from "./acquire-attempt-fields.ts";
 import {
   createSlotLookup,
   hasOneSlot,
@@ -20,9 +20,9 @@ import {
 import { type AcquireReply, decodeAcquire, decodeNumbers } from "./decode-replies.ts";
 import type { StoreLeaseCommands } from "./lease-commands.ts";
 import { createPiggybackRunner } from "./piggyback-scripts.ts";
-import { scriptCaller } from "./script-caller.ts";
-import { isCommandStore } from "./scriptless-store.ts";
+import { scriptCaller } from "./run-lock-script.ts";
 import { acquireScript, cancelScript, extendScript, releaseScript } from "./scripts.generated.ts";
+import { isCommandStore } from "./store-without-lua.ts";
 import { valueCommands } from "./update-value-commands.ts";
 
 /**

@@ -21,9 +21,9 @@ import {
 import { scanKeys } from "./list-keys.ts";
 import { checkStore } from "./lock-client-connection.ts";
 import type { ListedLock } from "./read-lock-records.ts";
-import { scriptCaller } from "./script-caller.ts";
-import { isCommandStore } from "./scriptless-store.ts";
+import { scriptCaller } from "./run-lock-script.ts";
 import { listLocksScript } from "./scripts.generated.ts";
+import { isCommandStore } from "./store-without-lua.ts";
 
 /** Options for `listLocks`. */
 export interface ListLocksOptions {

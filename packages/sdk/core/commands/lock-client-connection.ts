@@ -1,8 +1,8 @@
 import type { Clock } from "../clock.ts";
 import type { Emit } from "../events.ts";
 import type { Store, Subscribe } from "../store/store.ts";
-import { wrongClient } from "../store/wrong-client-error.ts";
-import type { Claim } from "./attempt-types.ts";
+import { wrongClient } from "../store/wrong-redis-client-error.ts";
+import type { Claim } from "./acquire-attempt-fields.ts";
 import type { LeaseCommands } from "./lease-commands.ts";
 import type { LockCommands } from "./lock-commands.ts";
 import { namespacedChannel } from "./notification-channels.ts";

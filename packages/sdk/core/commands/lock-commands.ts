@@ -1,6 +1,6 @@
 import type { RunOptions } from "../store/store.ts";
 import type { LeaseMode } from "../types.ts";
-import type { AttemptTerms, Claim, Target } from "./attempt-types.ts";
+import type { AttemptTerms, Claim, Target } from "./acquire-attempt-fields.ts";
 import type { AcquireAllReply, ConvertReply, InspectReply } from "./decode-replies.ts";
 import type { LeaseCommands, StoreLeaseCommands } from "./lease-commands.ts";
 import type { TransactionCommands } from "./transaction-commands.ts";

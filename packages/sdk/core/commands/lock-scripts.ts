@@ -1,7 +1,7 @@
 import type { Emit } from "../events.ts";
 import { cancellationKeys } from "../lock-names-and-keys.ts";
 import type { Reply, Store } from "../store/store.ts";
-import { encodeQueueEntry, mutex } from "./attempt-types.ts";
+import { encodeQueueEntry, mutex } from "./acquire-attempt-fields.ts";
 import { detectCrossSlot, requestPerSlot } from "./cluster-slots.ts";
 import {
   decodeAcquireAll,
@@ -17,8 +17,7 @@ import { listNames } from "./list-keys.ts";
 import type { LockCommands, StoreCommands } from "./lock-commands.ts";
 import { latchChannel, namespacedChannel } from "./notification-channels.ts";
 import { createPiggybackRunner } from "./piggyback-scripts.ts";
-import { checkReadable, isUnreadableRecord, scriptCaller } from "./script-caller.ts";
-import { isCommandStore } from "./scriptless-store.ts";
+import { checkReadable, isUnreadableRecord, scriptCaller } from "./run-lock-script.ts";
 import {
   acquireAllScript,
   convertScript,
@@ -27,6 +26,7 @@ import {
   latchScript,
   resizeScript,
 } from "./scripts.generated.ts";
+import { isCommandStore } from "./store-without-lua.ts";
 import { transactionCommands } from "./transaction-commands.ts";
 
 export function lockCommands(store: Store, namespace: string, emit: Emit): StoreCommands {

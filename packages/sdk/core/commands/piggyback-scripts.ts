@@ -1,9 +1,9 @@
 import type { Emit } from "../events.ts";
 import type { Reply, RunOptions, Script, Store } from "../store/store.ts";
 import { type AcquireArguments, encodeAcquire } from "./acquire-arguments.ts";
-import type { Claim } from "./attempt-types.ts";
+import type { Claim } from "./acquire-attempt-fields.ts";
 import { type AcquireReply, decodeAcquire, decodeFlag, decodeList } from "./decode-replies.ts";
-import { checkReadable, type ScriptCaller, scriptCaller } from "./script-caller.ts";
+import { checkReadable, type ScriptCaller, scriptCaller } from "./run-lock-script.ts";
 
 export type { AcquireArguments };
 

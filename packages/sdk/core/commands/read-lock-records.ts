@@ -1,6 +1,6 @@
 import { checkNamespace, lockKeyScanPattern, parseLockName } from "../lock-names-and-keys.ts";
 import type { Json, LeaseMode } from "../types.ts";
-import type { LockKind } from "./attempt-types.ts";
+import type { LockKind } from "./acquire-attempt-fields.ts";
 import { decodeMetadata, decodeMode } from "./decode-replies.ts";
 
 /**

@@ -2,7 +2,7 @@ import { invalid, withLockNames } from "../errors.ts";
 import { buildLockKeys, cancellationKeys, writeReceiptKey } from "../lock-names-and-keys.ts";
 import { redact } from "../store/redact-secrets.ts";
 import type { Reply, RunOptions, Store } from "../store/store.ts";
-import { type AttemptTerms, type Claim, encodeQueueEntry, mutex } from "./attempt-types.ts";
+import { type AttemptTerms, type Claim, encodeQueueEntry, mutex } from "./acquire-attempt-fields.ts";
 import { detectCrossSlot } from "./cluster-slots.ts";
 import {
   type AcquireAllReply,
@@ -23,7 +23,7 @@ import {
   WRITE_ONCE_STATUSES,
   type WriteOnceStatus,
 } from "./piggyback-scripts.ts";
-import { checkReadable, type ScriptCaller } from "./script-caller.ts";
+import { checkReadable, type ScriptCaller } from "./run-lock-script.ts";
 import {
   beginTransactionAllScript,
   beginTransactionScript,

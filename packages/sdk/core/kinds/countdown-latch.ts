@@ -1,7 +1,7 @@
 import { DAY_MS, MAX_LATCH_COUNT, MIN_LATCH_KEEP_MS } from "../argument-limits.ts";
 import type { LocksContext } from "../calls/client-context.ts";
 import { elapsedMs, instant, randomFraction } from "../clock.ts";
-import { randomToken } from "../commands/attempt-types.ts";
+import { randomToken } from "../commands/acquire-attempt-fields.ts";
 import { HoldfastError } from "../errors.ts";
 import { type ParsedOptions, parseOptions } from "../lease/acquire-options.ts";
 import { OutageDetector } from "../queue/outage-detector.ts";

@@ -1,8 +1,8 @@
 import { abortWith, onAbort } from "../abort-signals.ts";
 import type { LocksContext } from "../calls/client-context.ts";
 import { randomFraction, sleep } from "../clock.ts";
-import { mutex } from "../commands/attempt-types.ts";
-import { checkReadable } from "../commands/script-caller.ts";
+import { mutex } from "../commands/acquire-attempt-fields.ts";
+import { checkReadable } from "../commands/run-lock-script.ts";
 import { makeDisposable } from "../disposable.ts";
 import { parseOptions } from "../lease/acquire-options.ts";
 import { keepAlive } from "../lease/held-lease.ts";

@@ -1,5 +1,5 @@
 import type { Clock } from "../clock.ts";
-import type { LockKind } from "../commands/attempt-types.ts";
+import type { LockKind } from "../commands/acquire-attempt-fields.ts";
 import type { InspectReply } from "../commands/decode-replies.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
 import { ignoreUnreadable } from "../commands/lock-scripts.ts";

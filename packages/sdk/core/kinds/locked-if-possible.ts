@@ -35,7 +35,8 @@ const MIN_REQUEST_TIMEOUT_MS = 500;
 /** If a call overruns its time limit by more than this, a blocked thread or a Worker's stale clock delayed it. */
 const MAX_TIMEOUT_OVERRUN_MS = 250;
 /**
- * How many times outage detection restarts after a call overruns by `MAX_TIMEOUT_OVERRUN_MS`. After that, the error is thrown.
+ * How many times outage detection restarts after a call overruns by `MAX_TIMEOUT_OVERRUN_MS`. After that, the error is
+ * thrown.
  */
 const MAX_DETECTION_RESTARTS = 3;
 

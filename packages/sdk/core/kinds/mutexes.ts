@@ -11,8 +11,8 @@ import {
   requestLock,
   tryAcquireLock,
 } from "../calls/lock-methods.ts";
-import { registerPiggybackContext } from "../calls/piggyback-acquire-release.ts";
-import { mutex } from "../commands/attempt-types.ts";
+import { registerPiggybackContext } from "../calls/piggyback-on-lock-requests.ts";
+import { mutex } from "../commands/acquire-attempt-fields.ts";
 import { leaseCommands, leaseCommandsWithoutValues } from "../commands/lease-scripts.ts";
 import { makeDisposable } from "../disposable.ts";
 import { invalid } from "../errors.ts";
@@ -120,8 +120,8 @@ export function createMutexesForApi(apiName: string, options: LocksOptions): Mut
 export type TaskMutexes = Pick<Mutexes, "acquire" | "tryAcquire" | "close">;
 
 /**
- * Like `createMutexesForApi`, but omits `update` and `request` to keep them out of job and `once` bundles. The store must
- * support values.
+ * Like `createMutexesForApi`, but omits `update` and `request` to keep them out of job and `once` bundles. The store
+ * must support values.
  */
 export function createTaskMutexes(apiName: string, options: LocksOptions): TaskMutexes {
   const context = createClientContext(connectToStore(apiName, options, leaseCommandsWithoutValues), options);

@@ -2,9 +2,9 @@ import { READ_WRITE_CAPACITY } from "../argument-limits.ts";
 import type { LocksContext } from "../calls/client-context.ts";
 import { createLockMethods, type LockVerbs } from "../calls/lock-methods.ts";
 import { invalid, withLockNames } from "../errors.ts";
-import { convertLeaseMode, type SendModeConversion, WEIGHT_BY_MODE } from "../lease/convert-mode.ts";
 import { isHeldLease } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
+import { convertLeaseMode, type SendModeConversion, WEIGHT_BY_MODE } from "../lease/upgrade-and-downgrade.ts";
 import type { LeaseMode } from "../types.ts";
 
 /**

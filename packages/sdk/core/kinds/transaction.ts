@@ -1,5 +1,5 @@
 import type { LocksContext } from "../calls/client-context.ts";
-import { acquireWithPiggyback } from "../calls/piggyback-acquire-release.ts";
+import { acquireWithPiggyback } from "../calls/piggyback-on-lock-requests.ts";
 import { releaseWithWrites, type UnknownOutcomeText } from "../calls/release-with-writes.ts";
 import { parseReleaseMode, runToCompletion, runUnderLease } from "../calls/run-under-lease.ts";
 import { MAX_LOCKS_PER_WRITE } from "../commands/cluster-slots.ts";

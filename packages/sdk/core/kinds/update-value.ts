@@ -1,6 +1,6 @@
 import { DAY_MS, MAX_NAME_LENGTH } from "../argument-limits.ts";
 import type { ClientContext } from "../calls/client-context.ts";
-import { acquireWithPiggyback } from "../calls/piggyback-acquire-release.ts";
+import { acquireWithPiggyback } from "../calls/piggyback-on-lock-requests.ts";
 import { releaseWithWrites } from "../calls/release-with-writes.ts";
 import { parseReleaseMode, runToCompletion, runUnderLease } from "../calls/run-under-lease.ts";
 import type { StoreLeaseCommands } from "../commands/lease-commands.ts";

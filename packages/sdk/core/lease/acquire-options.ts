@@ -160,7 +160,7 @@ export const OPTIONS = {
     if (input === undefined || (typeof input === "string" && TOKEN_PATTERN.test(input))) return input;
     throw invalid("attemptId must be 8 to 128 characters from A-Z a-z 0-9 _ . : -");
   },
-  /** Validated later, in `nested.ts`. */
+  /** Validated later, in `reentrant-lease.ts`. */
   within: (input?: unknown): Lease | undefined => input as Lease | undefined,
   steal: (input: unknown = false): boolean => checkFlag("steal", input),
   onPlace(input?: unknown): AcquireOptions["onPlace"] {
@@ -284,7 +284,9 @@ export function checkTtl(ttlMs: unknown): number {
   return checkMs("ttlMs", ttlMs, MIN_TTL_MS, DAY_MS);
 }
 
-/** A lease can't outlast `maxHoldMs`, so this shortens a default TTL to fit, and rejects a longer TTL in `inputOptions`. */
+/**
+ * A lease can't outlast `maxHoldMs`, so this shortens a default TTL to fit, and rejects a longer TTL in `inputOptions`.
+ */
 function applyMaxHold(
   options: ParsedOptions,
   renewByDefault: boolean,

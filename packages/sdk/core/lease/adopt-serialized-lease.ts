@@ -1,6 +1,6 @@
 import { DAY_MS, TOKEN_PATTERN } from "../argument-limits.ts";
 import { instant, leaseValidityMs } from "../clock.ts";
-import type { LockKind } from "../commands/attempt-types.ts";
+import type { LockKind } from "../commands/acquire-attempt-fields.ts";
 import { invalid } from "../errors.ts";
 import { checkName } from "../lock-names-and-keys.ts";
 import { checkKnown } from "../validate-arguments.ts";

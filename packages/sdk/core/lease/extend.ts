@@ -1,12 +1,12 @@
 import { type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
-import type { Claim } from "../commands/attempt-types.ts";
+import type { Claim } from "../commands/acquire-attempt-fields.ts";
 import type { StoreLeaseCommands } from "../commands/lease-commands.ts";
 import { HoldfastError } from "../errors.ts";
 import type { Emit } from "../events.ts";
 import type { RunOptions } from "../store/store.ts";
-import { fetchLockMode, type SendModeConversion } from "./convert-mode.ts";
 import type { LeaseState } from "./lease-state.ts";
-import { splitIntoChunks } from "./request-chunks.ts";
+import { splitIntoChunks } from "./split-batch-by-size.ts";
+import { fetchLockMode, type SendModeConversion } from "./upgrade-and-downgrade.ts";
 
 /** Mutex-only clients don't have `convert`. */
 export type LeaseManagerCommands = StoreLeaseCommands & {

@@ -1,4 +1,4 @@
-import type { Claim, LockKind, Target } from "../commands/attempt-types.ts";
+import type { Claim, LockKind, Target } from "../commands/acquire-attempt-fields.ts";
 import type { Json, LeaseMode } from "../types.ts";
 import type { LeaseJSON } from "./lease.ts";
 

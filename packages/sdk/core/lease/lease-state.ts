@@ -32,7 +32,7 @@ export function findLeaseAbortedByClose(signal: AbortSignal): LeaseState | undef
 
 /**
  * Client-side state, one instance per lease. The objects that callers receive are views of it. This class sends no
- * requests: `extend.ts`, `convert-mode.ts`, and `release.ts` send them and record the responses here.
+ * requests: `extend.ts`, `upgrade-and-downgrade.ts`, and `release.ts` send them and record the responses here.
  */
 export class LeaseState {
   /** Set once the lease is serialized to JSON. Another process may then rely on it. Unrelated to `handover.lua`. */

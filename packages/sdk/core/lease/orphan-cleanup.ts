@@ -6,7 +6,7 @@ import { mayBeTemporary } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
 import { type BackgroundTaskScheduler, createTaskScheduler } from "./background-task-scheduler.ts";
 import type { FailureCount, Task } from "./request-batcher.ts";
-import { splitIntoChunks } from "./request-chunks.ts";
+import { splitIntoChunks } from "./split-batch-by-size.ts";
 
 /**
  * Removes a client's orphaned leases, queue entries, and votes from the store. Also cancels in-flight acquire requests.

@@ -1,5 +1,5 @@
 import { MIN_TTL_MS } from "../argument-limits.ts";
-import type { Target } from "../commands/attempt-types.ts";
+import type { Target } from "../commands/acquire-attempt-fields.ts";
 import { makeDisposable } from "../disposable.ts";
 import { invalid } from "../errors.ts";
 import { retryOptionsWithin } from "../store/retry.ts";

@@ -1,5 +1,10 @@
 import { type Deadline, elapsedMs, type Instant, instant, msUntil, requestTimeoutMs } from "../clock.ts";
-import { type AttemptTerms, type Claim, randomToken, type Target } from "../commands/attempt-types.ts";
+import {
+  type AttemptTerms,
+  type Claim,
+  randomToken,
+  type Target,
+} from "../commands/acquire-attempt-fields.ts";
 import type { AcquireReply } from "../commands/decode-replies.ts";
 import type { AcquireMode } from "../commands/lease-commands.ts";
 import { attemptEndedError, HoldfastError, UnacknowledgedError } from "../errors.ts";

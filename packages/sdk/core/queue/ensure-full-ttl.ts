@@ -1,5 +1,5 @@
 import { type Deadline, elapsedMs, type Instant, leaseValidityMs, msUntil } from "../clock.ts";
-import type { Claim } from "../commands/attempt-types.ts";
+import type { Claim } from "../commands/acquire-attempt-fields.ts";
 import { expiredEarlyMessage, HoldfastError, MissedLeaseError } from "../errors.ts";
 import { combineExtendReplies, type ExtendContext, extendLocks } from "../lease/extend.ts";
 import { NEAR_FULL_TTL_FRACTION, typicalGrantDelayMs } from "../lease/lease-info.ts";

@@ -1,9 +1,9 @@
 import { raceTimeout } from "../clock.ts";
 import type { RunOptions } from "../store/store.ts";
-import { failedVoteOutcome, type Outcome } from "./failed-vote.ts";
 import { findRepeatedValue, nthLargest } from "./majority-math.ts";
+import { failedVoteOutcome, type Outcome } from "./no-majority-outcome.ts";
 import { deductClockDrift, type QuorumClient, type QuorumNode } from "./quorum.ts";
-import { createRequestRound } from "./request-round.ts";
+import { createRequestRound } from "./send-to-nodes.ts";
 import { type QuorumAcquireTry, type VoteResult, withdrawVote } from "./vote.ts";
 import { VoteCollector, type Voter } from "./vote-collector.ts";
 

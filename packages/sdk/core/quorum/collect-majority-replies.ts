@@ -3,7 +3,7 @@ import { nthLargest } from "./majority-math.ts";
 import type { NodeError } from "./node-errors.ts";
 import { PendingRequests } from "./pending-requests.ts";
 import type { Quorum, QuorumNode } from "./quorum.ts";
-import { createRequestRound } from "./request-round.ts";
+import { createRequestRound } from "./send-to-nodes.ts";
 
 export interface QuorumRequest {
   /** How many numbers each node returns, one per lock. A node returns 0 to vote no for that lock. */

@@ -1,10 +1,10 @@
-import { type Claim, UNQUEUED_TERMS } from "../commands/attempt-types.ts";
+import { type Claim, UNQUEUED_TERMS } from "../commands/acquire-attempt-fields.ts";
 import type { RunOptions } from "../store/store.ts";
 import { collectMajorityReplies } from "./collect-majority-replies.ts";
 import { checkRecordVersions, noMajorityError } from "./node-errors.ts";
 import { deductClockDrift, type QuorumClient, type QuorumNode } from "./quorum.ts";
 import { endAttempt } from "./release.ts";
-import { createRequestRound } from "./request-round.ts";
+import { createRequestRound } from "./send-to-nodes.ts";
 import { stripTrySuffix } from "./try-acquire.ts";
 import { proposeFence, requestVote } from "./vote.ts";
 

@@ -6,7 +6,7 @@ import { checkDistinctNodes } from "./node-errors.ts";
 import { readMembership } from "./node-membership.ts";
 import type { QuorumOptions } from "./options.ts";
 import { createQuorum, createQuorumClient } from "./quorum.ts";
-import { sendToAllNodes } from "./request-round.ts";
+import { sendToAllNodes } from "./send-to-nodes.ts";
 
 /** Options for `foundQuorum`. Here, `nodeTimeoutMs` is 5,000 by default. */
 export interface FoundingOptions

@@ -2,13 +2,13 @@ import { groupBy } from "../commands/cluster-slots.ts";
 import type { InspectReply } from "../commands/decode-replies.ts";
 import { listNamedLocks } from "../commands/list-locks.ts";
 import type { ListedLock } from "../commands/read-lock-records.ts";
-import { isUnreadableRecord } from "../commands/script-caller.ts";
+import { isUnreadableRecord } from "../commands/run-lock-script.ts";
 import type { RunOptions } from "../store/store.ts";
 import { findRepeatedValue, nthLargest } from "./majority-math.ts";
 import { noMajorityError } from "./node-errors.ts";
 import { readHealth } from "./node-health.ts";
 import type { QuorumClient } from "./quorum.ts";
-import { sendToAllNodes } from "./request-round.ts";
+import { sendToAllNodes } from "./send-to-nodes.ts";
 
 /**
  * Returns each lock's state with per-node details, or `undefined` for a name that isn't a lock. A lock is considered

@@ -1,6 +1,6 @@
 import { listNames } from "../commands/list-keys.ts";
 import type { StoreCommands } from "../commands/lock-commands.ts";
-import { kindMismatchError, scriptCaller } from "../commands/script-caller.ts";
+import { kindMismatchError, scriptCaller } from "../commands/run-lock-script.ts";
 import { invalid } from "../errors.ts";
 import type { Emit, Verb } from "../events.ts";
 import type { RunOptions, Script, Store } from "../store/store.ts";

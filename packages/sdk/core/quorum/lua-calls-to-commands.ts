@@ -1,4 +1,4 @@
-import { type AttemptTerms, mutex, type Target, UNQUEUED_TERMS } from "../commands/attempt-types.ts";
+import { type AttemptTerms, mutex, type Target, UNQUEUED_TERMS } from "../commands/acquire-attempt-fields.ts";
 import { decodeMetadata } from "../commands/decode-replies.ts";
 import type { StoreCommands } from "../commands/lock-commands.ts";
 import { invalid } from "../errors.ts";

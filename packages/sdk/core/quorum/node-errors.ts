@@ -1,4 +1,4 @@
-import { checkReadable } from "../commands/script-caller.ts";
+import { checkReadable } from "../commands/run-lock-script.ts";
 import { HoldfastError, invalid, OutageError, REFUSAL_REASONS } from "../errors.ts";
 import { requestFailedMessage } from "../store/redact-secrets.ts";
 import type { Quorum } from "./quorum.ts";

@@ -1,7 +1,7 @@
 import type { RunOptions } from "../store/store.ts";
 import { readMembership } from "./node-membership.ts";
 import type { QuorumClient } from "./quorum.ts";
-import { sendToAllNodes } from "./request-round.ts";
+import { sendToAllNodes } from "./send-to-nodes.ts";
 
 /**
  * A quorum node's state: `voting` (healthy), `barred` (new or recovering, and not yet voting), `silent` (unresponsive),

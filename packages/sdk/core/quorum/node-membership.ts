@@ -1,9 +1,9 @@
 import { decodeInteger, decodeList, decodeString } from "../commands/decode-replies.ts";
-import { checkReadable } from "../commands/script-caller.ts";
+import { checkReadable } from "../commands/run-lock-script.ts";
 import { membershipScript } from "../commands/scripts.generated.ts";
 import type { RunOptions } from "../store/store.ts";
 import type { Quorum, QuorumClient, QuorumNode } from "./quorum.ts";
-import { createRequestRound, sendToAllNodes } from "./request-round.ts";
+import { createRequestRound, sendToAllNodes } from "./send-to-nodes.ts";
 
 interface NodeMembership {
   /** Changes whenever the node may have lost data. */

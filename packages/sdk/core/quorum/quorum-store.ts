@@ -1,14 +1,14 @@
-import type { CommandStore } from "../commands/scriptless-store.ts";
+import type { CommandStore } from "../commands/store-without-lua.ts";
 import { checkNamespace } from "../lock-names-and-keys.ts";
 import type { Reply, Store } from "../store/store.ts";
 import { checkKnown, checkSignal } from "../validate-arguments.ts";
 import { listQuorumLocks } from "./inspect.ts";
 import { createCommandRunner, type QuorumScript, quorumCommands } from "./lock-commands.ts";
+import { emulateScript } from "./lua-calls-to-commands.ts";
 import { type NodeHealth, readHealth } from "./node-health.ts";
 import type { QuorumOptions } from "./options.ts";
 import { createQuorum, createQuorumClient } from "./quorum.ts";
 import { scanQuorumKeys } from "./scan-lock-keys.ts";
-import { emulateScript } from "./script-emulation.ts";
 
 /** Options for a quorum's `health` method. */
 export interface HealthOptions {

@@ -1,6 +1,6 @@
 import { createBackgroundRunner, type RunInBackground } from "../background-work.ts";
 import type { Instant } from "../clock.ts";
-import { randomToken } from "../commands/attempt-types.ts";
+import { randomToken } from "../commands/acquire-attempt-fields.ts";
 import type { StoreCommands } from "../commands/lock-commands.ts";
 import { lockCommands } from "../commands/lock-scripts.ts";
 import type { Emit } from "../events.ts";

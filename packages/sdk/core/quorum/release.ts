@@ -1,9 +1,9 @@
-import type { Claim } from "../commands/attempt-types.ts";
+import type { Claim } from "../commands/acquire-attempt-fields.ts";
 import type { RunOptions } from "../store/store.ts";
 import { collectMajorityReplies, type QuorumRequest } from "./collect-majority-replies.ts";
 import { noMajorityError } from "./node-errors.ts";
 import type { QuorumClient } from "./quorum.ts";
-import { sendToAllNodes } from "./request-round.ts";
+import { sendToAllNodes } from "./send-to-nodes.ts";
 import { withdrawVote } from "./vote.ts";
 
 /**

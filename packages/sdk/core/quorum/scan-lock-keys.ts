@@ -4,7 +4,7 @@ import { parseLockName } from "../lock-names-and-keys.ts";
 import type { RunOptions } from "../store/store.ts";
 import { noMajorityError } from "./node-errors.ts";
 import type { Quorum } from "./quorum.ts";
-import { createRequestRound, type SendToNode } from "./request-round.ts";
+import { createRequestRound, type SendToNode } from "./send-to-nodes.ts";
 
 interface ScanPosition {
   readonly index: number;

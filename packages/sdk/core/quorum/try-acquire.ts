@@ -1,5 +1,5 @@
 import { randomFraction } from "../clock.ts";
-import type { AttemptTerms, Claim } from "../commands/attempt-types.ts";
+import type { AttemptTerms, Claim } from "../commands/acquire-attempt-fields.ts";
 import type { AcquireAllReply } from "../commands/decode-replies.ts";
 import type { RunOptions } from "../store/store.ts";
 import { acquireMajority } from "./acquire-majority.ts";

@@ -4,7 +4,7 @@ import type { RunOptions } from "../store/store.ts";
 import { checkDistinctNodes } from "./node-errors.ts";
 import { PendingRequests } from "./pending-requests.ts";
 import type { QuorumClient, QuorumNode } from "./quorum.ts";
-import { createRequestRound, type RequestRound } from "./request-round.ts";
+import { createRequestRound, type RequestRound } from "./send-to-nodes.ts";
 import {
   type QuorumAcquireTry,
   raiseFencingTokens,

@@ -1,7 +1,7 @@
 import { invalid } from "../errors.ts";
 import { createRestStore } from "./rest-store.ts";
 import type { Store } from "./store.ts";
-import { isRedisClient, wrongClient } from "./wrong-client-error.ts";
+import { isRedisClient, wrongClient } from "./wrong-redis-client-error.ts";
 
 /** Options that select a client's database. */
 export interface StoreOption {

@@ -17,8 +17,8 @@ import { withTimeLimit } from "./request-timeout.ts";
 import { type TryOutcome, withRetries } from "./retry.ts";
 import { parseRetryPolicy, type RetryPolicy } from "./retry-options.ts";
 import { runScript } from "./script-runner.ts";
+import type { ServerTraits } from "./server-capabilities.ts";
 import { combineOutcomes, serverError } from "./server-error.ts";
-import type { ServerTraits } from "./server-traits.ts";
 import type { RunOptions, Store } from "./store.ts";
 import { createSubscribe, type Listen } from "./subscribe.ts";
 

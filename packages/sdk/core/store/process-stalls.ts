@@ -18,8 +18,8 @@ export function elapsedMsExcludingStalls(clock: Clock, startedAt: Instant): numb
 }
 
 /**
- * Call after an attempt or delay that was due to end at `expectedElapsedMs`. If it ended more than `STALL_THRESHOLD_MS` late, the
- * process was stalled, so the extra time doesn't count against the deadline.
+ * Call after an attempt or delay that was due to end at `expectedElapsedMs`. If it ended more than `STALL_THRESHOLD_MS`
+ * late, the process was stalled, so the extra time doesn't count against the deadline.
  */
 export function excludeProcessStall(clock: Clock, startedAt: Instant, expectedElapsedMs: number): void {
   if (elapsedMsExcludingStalls(clock, startedAt) - expectedElapsedMs > STALL_THRESHOLD_MS)

@@ -1,8 +1,8 @@
 import { HoldfastError, invalid, UnacknowledgedError } from "../errors.ts";
 import { checkFlag, checkKnown, checkMs, checkWhole } from "../validate-arguments.ts";
 import type { BuildFollowUpCommand, CommandReply, SendCommand } from "./command-replies.ts";
+import type { ServerTraits } from "./server-capabilities.ts";
 import { serverError } from "./server-error.ts";
-import type { ServerTraits } from "./server-traits.ts";
 import type { RunOptions, Subscribe } from "./store.ts";
 
 /** Specifies how many servers must acknowledge a write before it's considered successful. */

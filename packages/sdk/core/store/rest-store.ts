@@ -12,14 +12,14 @@ import {
   storeFromTransport,
   type Transport,
 } from "./create-store.ts";
-import { createLazyStore, type EndpointStore } from "./deferred-store.ts";
 import { findDatabase, readNamespace, UPSTASH_VARIABLES } from "./env-vars.ts";
 import { type Answer, buildPostRequest, fetchText, platformFetch, retryAfterMs } from "./http-request.ts";
+import { createLazyStore, type EndpointStore } from "./lazy-store.ts";
 import { noDatabaseError, notConfiguredError } from "./missing-config-errors.ts";
 import { redactToken, withExplanation } from "./redact-secrets.ts";
 import { joinUrl, restListen, restReplies } from "./rest-protocol.ts";
+import { traitsOf } from "./server-capabilities.ts";
 import { isDatabaseStoppedError, isQuotaError, safeServerMessage } from "./server-error.ts";
-import { traitsOf } from "./server-traits.ts";
 import type { Store } from "./store.ts";
 import { checkToken, checkUrl } from "./validate-credentials.ts";
 

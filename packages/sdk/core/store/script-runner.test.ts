@@ -1,6 +1,6 @@
 import { expect, test, vi } from "vitest";
 import { restStore } from "./rest-store.ts";
-import { traitsOf } from "./server-traits.ts";
+import { traitsOf } from "./server-capabilities.ts";
 import { KEY_LOCKING, type Script } from "./store.ts";
 
 const script: Script = { name: "test", source: "return 1", digest: "plain", keyLockingDigest: "flagged" };

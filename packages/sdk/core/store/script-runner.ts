@@ -4,8 +4,8 @@ import type { BuildFollowUpCommand, ReplyPair } from "./command-replies.ts";
 import { elapsedMsExcludingStalls, excludeProcessStall } from "./process-stalls.ts";
 import type { ReplicaAcks } from "./replica-acks.ts";
 import { type PendingLoads, ScriptLoadCoordinator } from "./script-load-coordinator.ts";
+import type { ServerTraits } from "./server-capabilities.ts";
 import { serverError } from "./server-error.ts";
-import type { ServerTraits } from "./server-traits.ts";
 import { KEY_LOCKING, type Reply, type RunOptions, type Script } from "./store.ts";
 
 export interface ScriptRunnerContext {

@@ -16,8 +16,8 @@ import type { CronCommands, JobHistory, Reopened, Task } from "../../runs/comman
 import type { InspectsLocks } from "../../runs/commands/task-reader.ts";
 import { listingRetentionMs } from "../schedule/retention-periods.ts";
 import { createJobList, jobExists } from "./job-list.ts";
-import { readJobs } from "./job-overview.ts";
 import { createJobReader, type JobReader } from "./job-reader.ts";
+import { readJobs } from "./list-and-read-jobs.ts";
 import { beginScriptArgs, finishScriptArgs } from "./script-arguments.ts";
 import { beginScript, finishScript, removeJobScript, reopenScript } from "./scripts.generated.ts";
 

@@ -28,9 +28,9 @@ export async function readJobs(
   options: RunOptions,
 ): Promise<DecodedJob[]> {
   const jobsWithRecentRuns = await reader.jobs(names, maxRunsPerJob, options);
-  // During a long run, skipped deliveries can push that run and the previous one out of the latest `maxRunsPerJob` entries.
-  // Read the full history to find them: the long run still determines the job's status, and the previous one may have
-  // crashed.
+  // During a long run, skipped deliveries can push that run and the previous one out of the latest `maxRunsPerJob`
+  // entries. Read the full history to find them: the long run still determines the job's status, and the previous one
+  // may have crashed.
   const jobsWithTruncatedHistory = jobsWithRecentRuns.filter(
     ({ runs }) => runs.length === maxRunsPerJob && !runs.some(hasRunEnded),
   );

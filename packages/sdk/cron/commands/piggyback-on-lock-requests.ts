@@ -1,5 +1,5 @@
 import { createPiggybackRunner } from "../../core/commands/piggyback-scripts.ts";
-import { isCommandStore } from "../../core/commands/scriptless-store.ts";
+import { isCommandStore } from "../../core/commands/store-without-lua.ts";
 import type { Emit } from "../../core/events.ts";
 import type { Store } from "../../core/index.ts";
 import { isCronStore } from "../../runs/commands/cron-store.ts";

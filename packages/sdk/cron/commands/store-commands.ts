@@ -1,7 +1,7 @@
 import type { Store } from "../../core/index.ts";
 import { chooseNamespace } from "../../core/store/namespace.ts";
-import { checkKeepsValues } from "../../core/store/wrong-client-error.ts";
-import { createKeyCommands } from "../../once/commands/standalone-key-commands.ts";
+import { checkKeepsValues } from "../../core/store/wrong-redis-client-error.ts";
+import { createKeyCommands } from "../../once/commands/key-record-commands.ts";
 import type { CronCommands, Task } from "../../runs/commands/task-commands.ts";
 import type { InspectsLocks } from "../../runs/commands/task-reader.ts";
 import { jobCommands } from "./job-commands.ts";

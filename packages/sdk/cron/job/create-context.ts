@@ -1,9 +1,9 @@
 import { findPiggybackDatabase } from "../../runs/attempt/piggyback-on-lock.ts";
 import { createStoreContext, type StoreContextOptions } from "../../runs/client-context.ts";
 import { jobCommands } from "../commands/job-commands.ts";
-import { combinedJobCommands, supportsCombinedJobCommands } from "../commands/job-lock-piggyback.ts";
-import { createCombinedRequests } from "./combined-lock-requests.ts";
-import type { JobContext } from "./separate-lock-requests.ts";
+import { combinedJobCommands, supportsCombinedJobCommands } from "../commands/piggyback-on-lock-requests.ts";
+import type { JobContext } from "./lock-and-start-separately.ts";
+import { createCombinedRequests } from "./lock-and-start-together.ts";
 
 /** Options for `createCron`. */
 export interface CronOptions extends StoreContextOptions {}

@@ -12,7 +12,7 @@ import {
   type StartRejection,
   type StartSuccess,
   unknownStateError,
-} from "../../runs/attempt/start-requests.ts";
+} from "../../runs/attempt/send-begin-requests.ts";
 import type { Attempt, AttemptResult, TaskPlan, TaskRunResult } from "../../runs/attempt/task-plan.ts";
 import { encodeResult } from "../../runs/results/serialize-result.ts";
 import { ThrownRedirectOr404 } from "../../runs/results/thrown-redirect-or-404.ts";
@@ -21,7 +21,7 @@ import {
   type JobContext,
   type JobRequests,
   type TryLockResult,
-} from "./separate-lock-requests.ts";
+} from "./lock-and-start-separately.ts";
 
 const MIN_LOCK_WAIT_MS = 500;
 /** How often to poll for the end of a run that holds a different lock. */

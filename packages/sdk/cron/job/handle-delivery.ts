@@ -2,19 +2,19 @@ import { invalid } from "../../core/errors.ts";
 import { HoldfastError, type RunOptions } from "../../core/index.ts";
 import { startRetryWindow } from "../../runs/attempt/retry-window.ts";
 import { runTaskCall } from "../../runs/attempt/run-task-call.ts";
-import { createStartRequests, fingerprintMismatchError } from "../../runs/attempt/start-requests.ts";
+import { createStartRequests, fingerprintMismatchError } from "../../runs/attempt/send-begin-requests.ts";
 import type { Attempt, TaskPlan, TaskRunResult } from "../../runs/attempt/task-plan.ts";
 import type { RunsClientContext } from "../../runs/client-context.ts";
 import { FailedResponse, isUnsuccessfulResponse } from "../../runs/results/classify-response.ts";
+import { findMissedBetween, findMissedForIdRun } from "../status/build-missed-runs-report.ts";
 import type { Missed } from "../status/missed-runs.ts";
-import { findMissedBetween, findMissedForIdRun } from "../status/on-missed-report.ts";
 import type { DeliveryOrigin } from "./delivery-origin.ts";
 import { type Outcome, toDeliveryOutcome } from "./delivery-outcome.ts";
 import { executeOccurrence } from "./execute-occurrence.ts";
 import { findLegacyResult } from "./legacy.ts";
+import type { JobContext } from "./lock-and-start-separately.ts";
 import { type ParsedRunOptions, parseRunOptions, replanCollidingRun } from "./parse-run-options.ts";
 import type { CronRunOptions } from "./run-options.ts";
-import type { JobContext } from "./separate-lock-requests.ts";
 
 /** The argument passed to a job's function. */
 export interface Run extends Attempt {

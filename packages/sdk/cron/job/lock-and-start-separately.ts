@@ -4,7 +4,7 @@ import {
   createStartRequests,
   type StartRejection,
   type StartRequests,
-} from "../../runs/attempt/start-requests.ts";
+} from "../../runs/attempt/send-begin-requests.ts";
 import type { TaskPlan } from "../../runs/attempt/task-plan.ts";
 import type { RunsClientContext } from "../../runs/client-context.ts";
 import type { CronCommands } from "../../runs/commands/task-commands.ts";

@@ -2,13 +2,13 @@ import { detectCrossSlot, hasOneSlot } from "../../core/commands/cluster-slots.t
 import type { RunOptions } from "../../core/index.ts";
 import { beginWithAcquire, finishWithRelease } from "../../runs/attempt/piggyback-on-lock.ts";
 import { buildAttemptFields, type SendFinish } from "../../runs/attempt/record-outcome.ts";
-import { type StartSuccess, unknownStateError } from "../../runs/attempt/start-requests.ts";
+import { type StartSuccess, unknownStateError } from "../../runs/attempt/send-begin-requests.ts";
 import type { TaskPlan } from "../../runs/attempt/task-plan.ts";
 import type { OwnDatabase, RunsClientContext } from "../../runs/client-context.ts";
 import type { CombinedJobCommands, DeliveryStartReply } from "../../runs/commands/piggyback-job-commands.ts";
 import type { BeginAsk } from "../../runs/commands/task-commands.ts";
 import { isUnsupportedCommand } from "./legacy.ts";
-import { createSeparateRequests, type JobRequests, needsLockCheck } from "./separate-lock-requests.ts";
+import { createSeparateRequests, type JobRequests, needsLockCheck } from "./lock-and-start-separately.ts";
 
 /**
  * Sends `begin` in the same request as `acquire`, and `finish` in the same request as `release`. When the call waits

@@ -10,9 +10,9 @@ import { type CronOptions, createJobContext } from "../job/create-context.ts";
 import type { DeliveryOrigin } from "../job/delivery-origin.ts";
 import type { Outcome } from "../job/delivery-outcome.ts";
 import { handleDelivery, type Run } from "../job/handle-delivery.ts";
+import type { JobContext } from "../job/lock-and-start-separately.ts";
 import { parseRunOptions } from "../job/parse-run-options.ts";
 import { type CronRunOptions, JOB_OPTIONS } from "../job/run-options.ts";
-import type { JobContext } from "../job/separate-lock-requests.ts";
 import {
   abortBeforeLimit,
   type DeliveryStage,

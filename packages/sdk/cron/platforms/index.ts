@@ -1,11 +1,11 @@
-export type { CloudflareContext } from "./cloudflare/background-work.ts";
+export type { CloudflareContext } from "./cloudflare/await-wait-until-promises.ts";
 export { type CloudflareTrigger, fromCloudflare } from "./cloudflare/identify-occurrence.ts";
 export { type CloudflareJob, cloudflareCron } from "./cloudflare/scheduled-handler.ts";
 export type { CronHandlerOptions, ScheduledRun } from "./create-invocation-handler.ts";
 export { fromDeno } from "./deno.ts";
 export { fromEventBridge, type ScheduledEvent } from "./eventbridge/identify-occurrence.ts";
 export { type LambdaContext, withEventBridge } from "./eventbridge/wrap-lambda-handler.ts";
-export { answerFor, requireDone } from "./outcome-responses.ts";
+export { answerFor, requireDone } from "./outcome-to-http-response.ts";
 export { fromQStash } from "./qstash/identify-occurrence.ts";
 export { type QStashOptions, withQStash } from "./qstash/route-handler.ts";
 export { fromVercel, type VercelRun } from "./vercel/identify-occurrence.ts";

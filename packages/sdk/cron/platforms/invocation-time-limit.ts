@@ -1,8 +1,8 @@
 import { combineSignals } from "../../core/abort-signals.ts";
 import { sleep } from "../../core/clock.ts";
 import { type Clock, HoldfastError } from "../../core/index.ts";
+import { maxHoldWithinBudget, splitRequestBudget } from "../../runs/attempt/allocate-max-requests.ts";
 import type { CommonOptions } from "../../runs/attempt/parse-task-options.ts";
-import { maxHoldWithinBudget, splitRequestBudget } from "../../runs/attempt/request-budget.ts";
 import { DAY_MS } from "../../runs/limits-and-validation.ts";
 
 /**

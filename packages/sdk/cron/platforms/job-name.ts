@@ -1,5 +1,5 @@
-import { findMissingValues } from "../../once/detect-missing-values.ts";
-import { jsonResponse } from "./outcome-responses.ts";
+import { findMissingValues } from "../../once/detect-undefined-in-keys.ts";
+import { jsonResponse } from "./outcome-to-http-response.ts";
 
 type MaybeJobName = string | null | undefined;
 

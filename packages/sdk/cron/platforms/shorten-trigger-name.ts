@@ -1,4 +1,4 @@
-import { sha256 } from "../../core/digest.ts";
+import { sha256 } from "../../core/sha-hashes.ts";
 
 const MAX_TRIGGER_LENGTH = 48;
 

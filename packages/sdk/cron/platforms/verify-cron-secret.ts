@@ -1,5 +1,5 @@
-import { sameDigest, sha256 } from "../../core/digest.ts";
 import { readVariable } from "../../core/platform-and-env.ts";
+import { sameDigest, sha256 } from "../../core/sha-hashes.ts";
 
 /**
  * Checks whether a request's `Authorization: Bearer` header matches the secret, which is how Vercel sends

@@ -35,9 +35,9 @@ export function deriveScheduledTime(scheduledTimes: ScheduledTimes, nowMs: numbe
 }
 
 /**
- * Computes the default `skewMs` from the interval before `scheduledTime` or the one after it, whichever is shorter. Otherwise,
- * with `* 9 * * *`, the long gap before 9:00 would allow so much skew that a delivery at 8:59 would count as the 9:00
- * run.
+ * Computes the default `skewMs` from the interval before `scheduledTime` or the one after it, whichever is shorter.
+ * Otherwise, with `* 9 * * *`, the long gap before 9:00 would allow so much skew that a delivery at 8:59 would count as
+ * the 9:00 run.
  */
 function defaultSkewMs(
   scheduledTimes: ScheduledTimes,
@@ -50,8 +50,8 @@ function defaultSkewMs(
 }
 
 /**
- * Returns the scheduled time matching `reportedTimestamp`, or `undefined` if none does. `reportedTimestamp` may be some seconds past
- * the scheduled time, because schedulers may include their delay in firing.
+ * Returns the scheduled time matching `reportedTimestamp`, or `undefined` if none does. `reportedTimestamp` may be some
+ * seconds past the scheduled time, because schedulers may include their delay in firing.
  */
 export function matchScheduledTime(schedule: Schedule, reportedTimestamp: number): number | undefined {
   const latestTime = schedule.atOrBefore(reportedTimestamp);

@@ -3,7 +3,9 @@ import { MINUTE_MS } from "../../runs/limits-and-validation.ts";
 /** The amounts by which time zones set their clocks back. */
 const CLOCK_SHIFTS_MS = [30 * MINUTE_MS, 60 * MINUTE_MS, 120 * MINUTE_MS];
 
-/** Returns how long after `timestamp` the clocks show the same time again because they went back, or 0 if they don't. */
+/**
+ * Returns how long after `timestamp` the clocks show the same time again because they went back, or 0 if they don't.
+ */
 export function msUntilTimeRepeats(timestamp: number, timeZone: string): number {
   // Loading time zone data is slow, and the Workers free plan allows 10 ms of CPU time.
   if (timeZone === "UTC") return 0;

@@ -1,5 +1,5 @@
 import { invalid } from "../../core/errors.ts";
-import { normalizeText } from "./normalize-text.ts";
+import { normalizeText } from "./normalize-pasted-text.ts";
 
 const ISO_DATE = /^\d{4}-\d\d-\d\d$/;
 /**

@@ -1,6 +1,6 @@
 import { invalid } from "../../core/errors.ts";
 import { checkOneOf } from "../../runs/limits-and-validation.ts";
-import { normalizeText } from "./normalize-text.ts";
+import { normalizeText } from "./normalize-pasted-text.ts";
 import { type CronField, translateCron, translateQuartz, WEEKDAY_FIELD } from "./translate-dialect-fields.ts";
 
 /**

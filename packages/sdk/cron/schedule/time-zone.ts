@@ -1,5 +1,5 @@
 import { invalid } from "../../core/errors.ts";
-import { normalizeText } from "./normalize-text.ts";
+import { normalizeText } from "./normalize-pasted-text.ts";
 
 /** IANA names that look like abbreviations but are unambiguous. */
 const SHORT_IANA_NAMES = /^(utc|gmt|uct|zulu|cet|eet|met|wet|hst|prc|roc|rok|gb|nz|eire|iran|cuba)$/i;

@@ -37,8 +37,8 @@ export async function findMissedBetween(
   const scheduledTimes = timesBetween(schedule, previousAt - 1, currentAt - 1, MAX_REPORTED_TIMES + 1);
   const retryWindow = createRetryWindow();
   const occurrenceRecords = await readOccurrenceRecords(clientContext, job, scheduledTimes, retryWindow);
-  // Usually `scheduledTimes` holds only the previous run's time, and that run succeeded. Then there's no need to read the
-  // history.
+  // Usually `scheduledTimes` holds only the previous run's time, and that run succeeded. Then there's no need to read
+  // the history.
   if (findMissedRuns(occurrenceRecords, new Map()).length === 0) return [];
 
   const history = await readWholeHistory(clientContext, job, retryWindow);

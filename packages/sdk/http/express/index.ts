@@ -1,10 +1,10 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { NotInferred } from "../../runs/no-infer.ts";
-import { checkHandler, createGuard } from "../idempotency-guard.ts";
-import type { ParsedRequest } from "../node/describe-request.ts";
+import type { ParsedRequest } from "../node/convert-incoming-request.ts";
 import { handleOnNode, type NodeHandler, type NodeOptions } from "../node/handle-idempotent-request.ts";
+import { checkHandler, createGuard } from "../shared-idempotency-middleware.ts";
 
-export { idempotentRun } from "../run.ts";
+export { idempotentRun } from "../idempotent-handler-context.ts";
 
 type Request = IncomingMessage & ParsedRequest;
 

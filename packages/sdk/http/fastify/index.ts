@@ -1,9 +1,9 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:http";
 import type { NotInferred } from "../../runs/no-infer.ts";
-import { checkHandler, createGuard } from "../idempotency-guard.ts";
-import type { ParsedRequest } from "../node/describe-request.ts";
+import { idempotentRun } from "../idempotent-handler-context.ts";
+import type { ParsedRequest } from "../node/convert-incoming-request.ts";
 import { handleOnNode, type NodeHandler, type NodeOptions } from "../node/handle-idempotent-request.ts";
-import { idempotentRun } from "../run.ts";
+import { checkHandler, createGuard } from "../shared-idempotency-middleware.ts";
 
 export { idempotentRun };
 

@@ -1,5 +1,5 @@
 import { invalid } from "../../core/errors.ts";
-import type { PlatformContext } from "../client-resolver.ts";
+import type { PlatformContext } from "../client-for-request.ts";
 
 /** The handler's arguments with a plain copy of the request, without any framework additions. */
 export type WithPlainRequest<Args extends unknown[]> = Args extends [{ readonly url: string }, ...infer Rest]

@@ -1,11 +1,11 @@
 import type { NotInferred } from "../../runs/no-infer.ts";
 import { fixEncodingHeaders } from "../fix-encoding-headers.ts";
-import { checkHandler, createGuard } from "../idempotency-guard.ts";
 import type { IdempotentOptions } from "../idempotency-options.ts";
+import { setRequestRun } from "../idempotent-handler-context.ts";
 import { classifyInnerRequest, recordResponseOrigin, supersedeKeyClaims } from "../nested-wrappers.ts";
 import { Problem } from "../problem-details.ts";
 import { describeBody } from "../request-head-and-body.ts";
-import { setRequestRun } from "../run.ts";
+import { checkHandler, createGuard } from "../shared-idempotency-middleware.ts";
 import { copyRequest, readBodyBytes } from "./clone-request.ts";
 import {
   getPlatformContext,

@@ -2,7 +2,6 @@ import { isResponse } from "../../runs/results/classify-response.ts";
 import { cloneAndRetain } from "../../runs/results/clone-request-or-response.ts";
 import { asRedirectOr404 } from "../../runs/results/thrown-redirect-or-404.ts";
 import { drainBody, isStreamingResponse } from "../body-streams.ts";
-import type { TrackedHandler } from "../handle-once.ts";
 import {
   interruptedOutcome,
   type OutcomeToStore,
@@ -10,6 +9,7 @@ import {
   shouldReleaseKey,
 } from "../response-storage-rules.ts";
 import { waitForBufferTimeout } from "../response-timeouts.ts";
+import type { TrackedHandler } from "../run-handler-or-replay.ts";
 import { readResponse, withheldResponse } from "../stored-response.ts";
 
 /** @param isFromInnerWrapper - Whether the returned or thrown value came from an inner wrapper. */

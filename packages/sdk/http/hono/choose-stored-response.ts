@@ -15,12 +15,12 @@ import {
   type StorageOptions,
   type StoredResponse,
 } from "../stored-response.ts";
-import { isRefusalBeforeHandler, Refusal } from "./rejection.ts";
+import { isRefusalBeforeHandler, Refusal } from "./middleware-http-exception.ts";
 import { splitBody } from "./tee-response-body.ts";
 import { replaceWithCopy } from "./tracking/intercept-context-writes.ts";
 import { isHttpException } from "./tracking/record-middleware-result.ts";
-import { discardBody, withEndTracking } from "./tracking/response-body-end.ts";
 import type { HandlerOutcome } from "./tracking/track-handler-completion.ts";
+import { discardBody, withEndTracking } from "./tracking/wait-for-body-end.ts";
 
 // Chooses the response to store: `c.res`, unless the client got something other than the handler's response.
 

@@ -4,15 +4,15 @@ import { invalid } from "../../core/errors.ts";
 import { type Lease, LockLostError } from "../../core/index.ts";
 import { createMutexesForApi } from "../../core/kinds/mutexes.ts";
 import { actualLossSignal } from "../../core/lease/actual-loss-signal.ts";
-import { startCallback } from "../../core/lease/start-callback.ts";
+import { startCallback } from "../../core/lease/extend-before-callback.ts";
 import type { AcquireOptions } from "../../core/mutex/index.ts";
 import { checkKnown, checkMs } from "../../core/validate-arguments.ts";
 import { withResolvers } from "../../runs/promise-with-resolvers.ts";
-import { type ConnectionOptions, createClientResolver } from "../client-resolver.ts";
+import { type ConnectionOptions, createClientResolver } from "../client-for-request.ts";
 import { responseIfDisconnected, toHttpProblem } from "../problem-details.ts";
 import { checkTimeout, waitBriefly, withTimeout } from "../response-timeouts.ts";
-import { asRefusal, dropResponse, refusalBeforeHandler } from "./rejection.ts";
-import { sendUnderLock } from "./send-under-lock.ts";
+import { asRefusal, dropResponse, refusalBeforeHandler } from "./middleware-http-exception.ts";
+import { sendUnderLock } from "./release-after-response-body.ts";
 import {
   type DefaultStoreOptions,
   getPlatformContext,
@@ -20,8 +20,8 @@ import {
   waitUntilOf,
 } from "./store-options.ts";
 import { unwrapContext } from "./tracking/mounted-app-responses.ts";
-import { discardBody, isBodyInUse } from "./tracking/response-body-end.ts";
 import { type HandlerTracker, trackHandler } from "./tracking/track-handler-completion.ts";
+import { discardBody, isBodyInUse } from "./tracking/wait-for-body-end.ts";
 
 interface LockTimingOptions {
   /** Lease duration, renewed until the response ends. Range: 10 to 86,400,000 ms. Default: 30,000. */

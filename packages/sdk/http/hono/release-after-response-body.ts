@@ -6,12 +6,15 @@ import { isStreamingResponse, readBodyUpTo } from "../body-streams.ts";
 import { waitBriefly } from "../response-timeouts.ts";
 import { replaceWithCopy } from "./tracking/intercept-context-writes.ts";
 import { isSameResponse } from "./tracking/record-middleware-result.ts";
-import { trackBodyEnd } from "./tracking/response-body-end.ts";
+import { trackBodyEnd } from "./tracking/wait-for-body-end.ts";
 
 /** Responses up to this size are buffered. If the lock is lost during buffering, the client can still get a 503. */
 const MAX_BUFFERED_BYTES = 65_536;
 
-/** Replaces `c.res` with a copy that holds back its last byte until `releaseLock` finishes. `releaseLock` must not reject. */
+/**
+ * Replaces `c.res` with a copy that holds back its last byte until `releaseLock` finishes. `releaseLock` must not
+ * reject.
+ */
 export async function sendUnderLock(
   c: Context,
   lostSignal: AbortSignal,

@@ -1,7 +1,7 @@
 import type { Context, Env } from "hono";
 import type { Store } from "../../core/index.ts";
 import { isWorkerd } from "../../core/request-scope.ts";
-import type { ConnectionOptions, PlatformContext } from "../client-resolver.ts";
+import type { ConnectionOptions, PlatformContext } from "../client-for-request.ts";
 
 /** The store for the middleware's state. */
 export interface StoreOptions<E extends Env> extends Pick<ConnectionOptions<[]>, "namespace" | "waitUntil"> {

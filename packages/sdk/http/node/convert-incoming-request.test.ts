@@ -1,7 +1,7 @@
 import type { IncomingMessage } from "node:http";
 import { expect, it } from "vitest";
 import { computeFingerprints } from "../request-fingerprint.ts";
-import { describeParsedBody, type ParsedRequest } from "./describe-request.ts";
+import { describeParsedBody, type ParsedRequest } from "./convert-incoming-request.ts";
 
 const FORM = "multipart/form-data; boundary=x";
 const photo = Buffer.alloc(3, 1);

@@ -1,11 +1,11 @@
 import type { OutgoingHttpHeaders } from "node:http";
 import { withResolvers } from "../../runs/promise-with-resolvers.ts";
-import type { Guard } from "../idempotency-guard.ts";
 import type { IdempotentOptions } from "../idempotency-options.ts";
+import { idempotentRun, setRequestRun } from "../idempotent-handler-context.ts";
 import { Problem } from "../problem-details.ts";
-import { idempotentRun, setRequestRun } from "../run.ts";
-import { describeParsedBody, type ParsedRequest, toRequestHead } from "./describe-request.ts";
-import { toHeaders } from "./response-head.ts";
+import type { Guard } from "../shared-idempotency-middleware.ts";
+import { describeParsedBody, type ParsedRequest, toRequestHead } from "./convert-incoming-request.ts";
+import { toHeaders } from "./response-status-and-headers.ts";
 import { bindOutputMethods, bufferResponse, sendInsteadOfHandler, sendResponse } from "./send-response.ts";
 import { type NodeHandlerCall, type TrackedNodeHandler, trackHandler } from "./track-handler-response.ts";
 

@@ -8,7 +8,7 @@ import {
   overrideMembers,
   redirectToScratchResponse,
 } from "./patch-response-object.ts";
-import { type ResponseHead, readResponseHead } from "./response-head.ts";
+import { type ResponseHead, readResponseHead } from "./response-status-and-headers.ts";
 import { type OutputMethods, scheduleCallback, withoutCallback } from "./send-response.ts";
 import { trackStreamingDisconnect } from "./track-streaming-disconnect.ts";
 
@@ -66,8 +66,8 @@ export function startRecording(
   let deferredCalls: (() => void)[] | undefined;
 
   /**
-   * @param responseHead - The status and headers, read before the write is forwarded. Upstream middleware changes them during
-   * the write, and will make the same changes again on replay.
+   * @param responseHead - The status and headers, read before the write is forwarded. Upstream middleware changes them
+   * during the write, and will make the same changes again on replay.
    */
   function recordWrite(
     responseHead: ResponseHead | undefined,

@@ -2,7 +2,6 @@ import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Socket } from "node:net";
 import { classifyResponse, isResponse, mayBeTimeout } from "../../runs/results/classify-response.ts";
 import { readBodyUpTo } from "../body-streams.ts";
-import type { TrackedHandler } from "../handle-once.ts";
 import {
   allowsRerunIfInterrupted,
   hasOwnStatus,
@@ -12,11 +11,12 @@ import {
   shouldReleaseKey,
 } from "../response-storage-rules.ts";
 import { waitForBufferTimeout } from "../response-timeouts.ts";
+import type { TrackedHandler } from "../run-handler-or-replay.ts";
 import { type ResponseToStore, readResponse } from "../stored-response.ts";
-import { trackAwaitedReply } from "./awaited-fastify-reply.ts";
+import { trackAwaitedReply } from "./detect-stalled-fastify-handler.ts";
 import { overrideMembers } from "./patch-response-object.ts";
 import { type RecordedResponse, startRecording } from "./record-response.ts";
-import { toHeaders } from "./response-head.ts";
+import { toHeaders } from "./response-status-and-headers.ts";
 import type { OutputMethods } from "./send-response.ts";
 import { trackHandlerStatus } from "./track-handler-status.ts";
 import { trackLastAction } from "./track-last-handler-action.ts";

@@ -3,7 +3,7 @@ import { checkMs, checkSignal, checkWhole } from "../../core/validate-arguments.
 import { taskLock } from "../commands/redis-key-names.ts";
 import type { Task } from "../commands/task-commands.ts";
 import { DAY_MS, HOUR_MS, TASK_LIMITS } from "../limits-and-validation.ts";
-import { splitRequestBudget, ttlWithinBudget } from "./request-budget.ts";
+import { splitRequestBudget, ttlWithinBudget } from "./allocate-max-requests.ts";
 import type { TaskPlan } from "./task-plan.ts";
 
 const DEFAULT_RESULT_LENGTH = 8192;

@@ -4,7 +4,7 @@ import {
   type SendPiggybackAcquire,
   supportsPiggyback,
   tryAcquireWithPiggyback,
-} from "../../core/calls/piggyback-acquire-release.ts";
+} from "../../core/calls/piggyback-on-lock-requests.ts";
 import type { ReleaseArguments } from "../../core/commands/piggyback-scripts.ts";
 import { hasCode } from "../../core/errors.ts";
 import type { Lease, RunOptions } from "../../core/index.ts";
@@ -18,14 +18,14 @@ import {
   withdrawAttempt,
   withdrawWithBackoff,
 } from "./record-outcome.ts";
-import { buildLeaseOptions } from "./start-requests.ts";
+import { buildLeaseOptions } from "./send-begin-requests.ts";
 import type { TaskPlan } from "./task-plan.ts";
 
 // Runs a `once` or job attempt in two requests, piggybacking its start on the acquire and its end on the release.
 
 /**
  * Returns the database if its locks support piggybacking. Other clients send one request per step
- * (`start-requests.ts`).
+ * (`send-begin-requests.ts`).
  */
 export function findPiggybackDatabase({ database }: TaskContext): OwnDatabase | undefined {
   return database && supportsPiggyback(database.locks) ? database : undefined;

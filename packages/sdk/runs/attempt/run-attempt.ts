@@ -1,9 +1,9 @@
 import { combineSignals, guardSignal } from "../../core/abort-signals.ts";
 import { sleep } from "../../core/clock.ts";
 import { type Clock, HoldfastError, type Lease } from "../../core/index.ts";
+import { startResultStoringCallback } from "../../core/lease/extend-before-callback.ts";
 import { keepAlive } from "../../core/lease/held-lease.ts";
 import { isAbortedByClose } from "../../core/lease/lease-state.ts";
-import { startResultStoringCallback } from "../../core/lease/start-callback.ts";
 import type { TaskContext } from "../client-context.ts";
 import { UnsuccessfulWork } from "../results/classify-response.ts";
 import type { StoredResult } from "../results/serialize-result.ts";

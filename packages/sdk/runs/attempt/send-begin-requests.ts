@@ -1,4 +1,4 @@
-import { randomToken } from "../../core/commands/attempt-types.ts";
+import { randomToken } from "../../core/commands/acquire-attempt-fields.ts";
 import { HoldfastError, type Lease, type RunOptions } from "../../core/index.ts";
 import { type OptionsWithRetryWindow, RETRY_WINDOW_KEY } from "../../core/lease/acquire-options.ts";
 import type { TaskContext } from "../client-context.ts";

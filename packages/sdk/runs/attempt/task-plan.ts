@@ -1,7 +1,7 @@
 import type { Lease } from "../../core/index.ts";
 import type { BeginAsk, BeginReply } from "../commands/task-commands.ts";
 import type { StoredResult } from "../results/serialize-result.ts";
-import type { RequestBudget } from "./request-budget.ts";
+import type { RequestBudget } from "./allocate-max-requests.ts";
 
 /** Retry delays between attempts within one call. */
 export interface Backoff {

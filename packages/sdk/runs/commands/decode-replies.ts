@@ -4,7 +4,7 @@ import {
   decodeString,
   malformedReplyError,
 } from "../../core/commands/decode-replies.ts";
-import { newerVersionError } from "../../core/commands/script-caller.ts";
+import { newerVersionError } from "../../core/commands/run-lock-script.ts";
 import type { HoldfastError, Json, Reply } from "../../core/index.ts";
 import type {
   BeginReply,

@@ -1,8 +1,8 @@
 import { createSlotLookup, requestPerSlot } from "../../core/commands/cluster-slots.ts";
 import { decodeInspect, decodeList } from "../../core/commands/decode-replies.ts";
-import { scriptCaller } from "../../core/commands/script-caller.ts";
-import { isCommandStore } from "../../core/commands/scriptless-store.ts";
+import { scriptCaller } from "../../core/commands/run-lock-script.ts";
 import { inspectScript } from "../../core/commands/scripts.generated.ts";
+import { isCommandStore } from "../../core/commands/store-without-lua.ts";
 import type { Json, RunOptions, Store } from "../../core/index.ts";
 import { type DecodedTask, decodeTaskRecords } from "./decode-replies.ts";
 import { chooseLockName, taskKeys } from "./redis-key-names.ts";

@@ -17,7 +17,7 @@ import {
 } from "./classify-errors.ts";
 import type { DurableObjectStub, HoldfastBinding } from "./cloudflare-types.ts";
 import { checkNotOverloaded, clearOverload, recordOverload } from "./overload-cooldown.ts";
-import { encodeTaggedJson } from "./tagged-json.ts";
+import { encodeTaggedJson } from "./type-preserving-json.ts";
 import {
   decodeResponse,
   PROTOCOL_VERSION,

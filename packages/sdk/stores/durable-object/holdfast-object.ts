@@ -4,7 +4,7 @@ import { checkStorage, isQuotaFailure } from "./classify-errors.ts";
 import type { DurableObjectState, Socket } from "./cloudflare-types.ts";
 import { SqliteDatabase } from "./storage/sqlite-database.ts";
 import { ensureSweepScheduled, sweepExpiredRecords } from "./storage/sweep-expired-records.ts";
-import { decodeTaggedJson } from "./tagged-json.ts";
+import { decodeTaggedJson } from "./type-preserving-json.ts";
 import { acceptSubscriber, createBufferedChannels } from "./websocket-channels.ts";
 import {
   type Answer,

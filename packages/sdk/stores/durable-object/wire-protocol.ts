@@ -1,5 +1,5 @@
 import { type ErrorCode, HoldfastError } from "../../core/errors.ts";
-import { decodeTaggedJson, encodeTaggedJson } from "./tagged-json.ts";
+import { decodeTaggedJson, encodeTaggedJson } from "./type-preserving-json.ts";
 
 // The protocol between a Worker and its Durable Object. A command POSTs a `Call` and receives an `Answer`. A
 // subscription is a WebSocket that relays messages verbatim from the channel named in the URL.

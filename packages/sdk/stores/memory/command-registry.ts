@@ -1,4 +1,4 @@
-import type { Claim, Target } from "../../core/commands/attempt-types.ts";
+import type { Claim, Target } from "../../core/commands/acquire-attempt-fields.ts";
 import { ignoreUnreadable } from "../../core/commands/lock-scripts.ts";
 import { buildLockKeys } from "../../core/lock-names-and-keys.ts";
 import { isTaskLock } from "../../runs/commands/redis-key-names.ts";
@@ -11,8 +11,12 @@ import { begin } from "./jobs/begin-attempt.ts";
 import { readWithRunningAttempts } from "./jobs/detect-crashed-attempts.ts";
 import { finish } from "./jobs/finish-attempt.ts";
 import { acquireAndBegin, finishAndRelease, withdrawStart } from "./jobs/once-commands.ts";
-import { acquireAndBeginJob, finishAndReleaseJob, withdrawJobStart } from "./jobs/piggyback-commands.ts";
-import { readHistory, readJobs, readTaskRecord } from "./jobs/read-commands.ts";
+import {
+  acquireAndBeginJob,
+  finishAndReleaseJob,
+  withdrawJobStart,
+} from "./jobs/piggyback-on-lock-requests.ts";
+import { readHistory, readJobs, readTaskRecord } from "./jobs/read-tasks-and-history.ts";
 import { removeJob } from "./jobs/remove-job.ts";
 import { forget, reopen } from "./jobs/reopen-and-forget.ts";
 import { runLatchCommand } from "./latch-command.ts";

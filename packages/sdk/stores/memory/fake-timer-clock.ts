@@ -91,8 +91,8 @@ export function createStoreTimeSource(clock: Clock, database: MemoryDatabase): (
 }
 
 /**
- * The interval of the `watchLeaseExpiry` timer. It's short because some tests run all pending timers. If one timer lasted
- * as long as the lease, running it would advance the clock far enough to expire the lease.
+ * The interval of the `watchLeaseExpiry` timer. It's short because some tests run all pending timers. If one timer
+ * lasted as long as the lease, running it would advance the clock far enough to expire the lease.
  */
 const WATCH_INTERVAL_MS = 1000;
 

@@ -1,4 +1,4 @@
-import type { GuardReply, GuardRequest } from "../../core/commands/guard-command.ts";
+import type { GuardReply, GuardRequest } from "../../core/commands/fenced-write-guard-command.ts";
 import { type CommandContext, openTable } from "./database/database.ts";
 import type { Table } from "./database/expiring-table.ts";
 

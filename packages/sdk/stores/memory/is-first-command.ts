@@ -1,4 +1,4 @@
-import type { FirstRequest } from "../../first/commands/first-command.ts";
+import type { FirstRequest } from "../../first/commands/is-first-command.ts";
 import { type CommandContext, openTable } from "./database/database.ts";
 import type { Table } from "./database/expiring-table.ts";
 

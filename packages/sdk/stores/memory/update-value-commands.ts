@@ -1,4 +1,4 @@
-import type { Claim } from "../../core/commands/attempt-types.ts";
+import type { Claim } from "../../core/commands/acquire-attempt-fields.ts";
 import type { AcquireMode } from "../../core/commands/lease-commands.ts";
 import type { PiggybackAcquireReply, PiggybackReleaseReply } from "../../core/commands/piggyback-scripts.ts";
 import type { ValueRead, ValueWrite, WriteStatus } from "../../core/commands/update-value-commands.ts";

@@ -18,8 +18,8 @@ import {
 } from "../../core/store/index.ts";
 import { notConfiguredError } from "../../core/store/missing-config-errors.ts";
 import { redactToken, withExplanation } from "../../core/store/redact-secrets.ts";
+import { applySyncToken, type SyncTokenRequester, sendsSyncToken } from "./read-your-writes-token.ts";
 import { createStatusFinder, type FindStatus, type RestEndpoint } from "./recover-http-status.ts";
-import { applySyncToken, type SyncTokenRequester, sendsSyncToken } from "./sync-token.ts";
 
 /** Timeout, retry, and replica acknowledgment options. The client's own retries count toward the timeout. */
 export type UpstashStoreOptions = StoreTiming;

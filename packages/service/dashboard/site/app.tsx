@@ -21,7 +21,6 @@ import { SafeText } from "./components/untrusted-text.tsx";
 import icon from "./icon.svg";
 import { isIdle } from "./state/idle-detection.ts";
 import { type EventStreamState, eventStreamState } from "./state/lock-event-stream.ts";
-import { type Route, route, setViewParams, viewParams } from "./state/route.ts";
 import {
   outageError,
   restoreSession,
@@ -31,6 +30,7 @@ import {
   switchTenant,
   TENANT_PATTERN,
 } from "./state/session.ts";
+import { type Route, route, setViewParams, viewParams } from "./state/url-hash-router.ts";
 import { ApiKeysView } from "./views/api-keys.tsx";
 import { AuditView } from "./views/audit-log.tsx";
 import { JobView } from "./views/job-details.tsx";

@@ -1,5 +1,5 @@
+import * as tasks from "../cron-and-once-schemas.ts";
 import * as jobs from "../job-schemas.ts";
-import * as tasks from "../task-schemas.ts";
 import { defineRoute, jsonBody, jsonResponse, requiresScope } from "./route-builders.ts";
 
 export const jobRoutes = {

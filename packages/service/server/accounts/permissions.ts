@@ -1,4 +1,4 @@
-import { canAccessName, canAccessPrefix } from "../../protocol/allowed-names.ts";
+import { canAccessName, canAccessPrefix } from "../../protocol/allowed-lock-names.ts";
 import { type CreateKeyRequest, type Scope, tenant as tenantName } from "../../protocol/index.ts";
 import type { ServiceContext } from "../instance/handler-types.ts";
 import type { Service } from "../instance/service-state.ts";

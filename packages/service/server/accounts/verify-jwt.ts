@@ -18,7 +18,7 @@ import type { ValidatedIssuer } from "../options/jwt-issuers.ts";
 import type { Principal } from "../options/options.ts";
 import { describeFetchError, describeResponse } from "../outbound-request-errors.ts";
 import { invalidToken, Problem } from "../problem-response.ts";
-import { readAllowedNames } from "./jwt-allowed-names.ts";
+import { readAllowedNames } from "./jwt-allowed-lock-names.ts";
 
 const getVerifiers = /* @__PURE__ */ memoizePerService(
   ({ options }) =>

@@ -9,7 +9,6 @@ import { isOldestHolderUnknown } from "../inventory/lock-snapshot.ts";
 import { JOBS_REFRESH_INTERVALS, type JobInventory, readJobs } from "../inventory/read-jobs.ts";
 import { type LockInventory, readLocks } from "../inventory/read-locks.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
-import { type CheckSchedule, latestFailure } from "./check-schedule.ts";
 import { MAX_LOSSES_PER_CHECK } from "./create-alert.ts";
 import {
   type AlertCheckResult,
@@ -17,6 +16,7 @@ import {
   DEFAULT_WAIT_THRESHOLD_MS,
 } from "./evaluate-rules.ts";
 import { reportAlertError } from "./send-webhooks.ts";
+import { type CheckSchedule, latestFailure } from "./when-checks-are-due.ts";
 
 /** Maximum interval between checks of a tenant. The interval is doubled for a tenant with no locks in use. */
 const MAX_CHECK_INTERVAL_MS = 300_000;

@@ -6,15 +6,15 @@ import { advanceScan, SCAN_STEP_INTERVALS } from "../inventory/database-scan.ts"
 import { REQUESTS_PER_INVENTORY_READ } from "../inventory/read-locks.ts";
 import { MAX_TENANTS, readTenants } from "../inventory/read-tenants.ts";
 import type { AlertsOptions } from "../options/alerts.ts";
+import { checkTenant } from "./find-tenant-problems.ts";
+import { DB_REQUESTS_PER_SEND, reportAlertError, sendAlertChanges } from "./send-webhooks.ts";
 import {
   type CheckSchedule,
   isCheckDue,
   readCheckTriggers,
   storeCheckSchedules,
   wasActiveSinceCheck,
-} from "./check-schedule.ts";
-import { checkTenant } from "./check-tenant.ts";
-import { DB_REQUESTS_PER_SEND, reportAlertError, sendAlertChanges } from "./send-webhooks.ts";
+} from "./when-checks-are-due.ts";
 
 /** Minimum interval between an instance's checks. Just under a minute, which is how often monitors call. */
 const MIN_CHECK_INTERVAL_MS = 55_000;

@@ -1,5 +1,5 @@
 import { failedRunsKey } from "@holdfast/sdk/internal";
-import { isHistoryIdle } from "../history/skip-idle-reads.ts";
+import { isHistoryIdle } from "../history/skip-reads-without-new-events.ts";
 import { awaitReply, readStoredObject } from "../instance/database-replies.ts";
 import { memoizePerService } from "../instance/service-state.ts";
 import { crossTenantKeys, forTenant, type TenantContext } from "../instance/tenant-context.ts";

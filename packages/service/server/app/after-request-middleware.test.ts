@@ -3,8 +3,8 @@ import { afterEach, expect, test, vi } from "vitest";
 import type { HistoryBody } from "../../protocol/index.ts";
 import { jsonLogs, type RequestEvent, type ServiceEvent } from "../options/service-events.ts";
 import { OPERATOR_KEY, OPERATOR_REQUEST_INIT, send, sendAndWait, testService } from "../test-service.ts";
+import { parseTraceparent } from "./after-request-middleware.ts";
 import { lockService } from "./lock-service.ts";
-import { parseTraceparent } from "./observe-request.ts";
 
 const service = testService();
 afterEach(() => vi.restoreAllMocks());

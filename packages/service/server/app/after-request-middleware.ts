@@ -5,7 +5,7 @@ import { recordKeyUse } from "../accounts/api-key-last-used.ts";
 import { auditRejection } from "../accounts/audit-log.ts";
 import { checkAlertsIfDue } from "../alerts/run-checks.ts";
 import { processHistoryIfDue } from "../history/process-events.ts";
-import { formatUnexpectedError, toProblem } from "../instance/error-to-problem.ts";
+import { formatUnexpectedError, toProblem } from "../instance/error-to-problem-details.ts";
 import type { ServiceContext, ServiceEnv } from "../instance/handler-types.ts";
 import { tenantContext } from "../instance/tenant-context.ts";
 

@@ -1,10 +1,10 @@
 import { createLocks, restStore } from "@holdfast/sdk";
 import { getRuntimeKey } from "hono/adapter";
-import { readCheckTriggers } from "../alerts/check-schedule.ts";
+import { readCheckTriggers } from "../alerts/when-checks-are-due.ts";
 import type { ServiceContext } from "../instance/handler-types.ts";
 import { memoizePerService } from "../instance/service-state.ts";
 import { tenantContext } from "../instance/tenant-context.ts";
-import { shuttingDownProblem } from "../locks/deliver-lease.ts";
+import { shuttingDownProblem } from "../locks/send-lease-or-release.ts";
 
 /** How long a successful probe is cached. Health checks are unauthenticated, and every command is billed. */
 const PROBE_CACHE_MS = 1000;

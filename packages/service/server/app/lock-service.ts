@@ -3,15 +3,15 @@ import type { Context, Env, Hono, MiddlewareHandler } from "hono";
 import { cors } from "hono/cors";
 import { secureHeaders } from "hono/secure-headers";
 import { requireAuth } from "../accounts/authenticate.ts";
-import { formatUnexpectedError, toProblem } from "../instance/error-to-problem.ts";
+import { formatUnexpectedError, toProblem } from "../instance/error-to-problem-details.ts";
 import type { ServiceApp, ServiceEnv } from "../instance/handler-types.ts";
 import { getService } from "../instance/service-state.ts";
-import { clientClosedResponse } from "../locks/deliver-lease.ts";
+import { clientClosedResponse } from "../locks/send-lease-or-release.ts";
 import type { LockServiceOptions } from "../options/options.ts";
 import { Problem } from "../problem-response.ts";
 import { bodyLimit, drainRejectedBody } from "../validate-input.ts";
+import { observeRequest } from "./after-request-middleware.ts";
 import { handleUnmatchedRoute, mountRoutes, throwNotFound } from "./mount-routes.ts";
-import { observeRequest } from "./observe-request.ts";
 import { mountOpenApiDocument } from "./openapi.ts";
 
 /** Paths the service handles. All others belong to the parent app. */

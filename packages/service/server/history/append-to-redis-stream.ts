@@ -1,7 +1,7 @@
 import type { LockEventBody } from "../../protocol/index.ts";
 import { mapPerService } from "../instance/service-state.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
-import { encodeChangedLockNames } from "./change-announcements.ts";
+import { encodeChangedLockNames } from "./changed-locks-message.ts";
 import { counterIncrements } from "./event-counters.ts";
 import { EVENT_FIELD } from "./read-stream-entries.ts";
 
@@ -43,8 +43,8 @@ export async function appendEvents(context: TenantContext, events: readonly Hist
 }
 
 /**
- * @param shouldRefreshTtl - Whether to set the TTLs. If this is false and the stream doesn't exist, Redis doesn't create the
- * stream and replies `null` for each event.
+ * @param shouldRefreshTtl - Whether to set the TTLs. If this is false and the stream doesn't exist, Redis doesn't
+ * create the stream and replies `null` for each event.
  */
 function addToStream(
   { service, keys }: TenantContext,

@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import type { AuditEntry, HistoryBody, LockEventBody, OverviewBody } from "../../protocol/index.ts";
 import { createTestLockApp, fenceAt, type TestLockApp, testService, WAIT_OPTIONS } from "../test-service.ts";
 import { attemptHash } from "../tokens-and-hashes.ts";
-import type { EventInput } from "./record-events.ts";
+import type { EventInput } from "./record-request-events.ts";
 
 const service = testService();
 const history = async (app: TestLockApp, name: string): Promise<LockEventBody[]> =>

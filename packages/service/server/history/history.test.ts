@@ -11,7 +11,7 @@ import {
 import { attemptHash } from "../tokens-and-hashes.ts";
 import { holderFilter } from "./find-events.ts";
 import { readActors } from "./held-leases.ts";
-import type { EventInput } from "./record-events.ts";
+import type { EventInput } from "./record-request-events.ts";
 
 const service = testService();
 

@@ -21,7 +21,7 @@ import {
   saveCheckpoint,
 } from "./processing-checkpoint.ts";
 import { mayBeTrimmedAfter, readEventsAfter } from "./read-stream-entries.ts";
-import { isHistoryIdle, recordActivity, saveIdleSnapshot } from "./skip-idle-reads.ts";
+import { isHistoryIdle, recordActivity, saveIdleSnapshot } from "./skip-reads-without-new-events.ts";
 import { type NewEvent, writeEvents } from "./write-events.ts";
 
 /** How many steps a history request waits for. The rest run in the background. */

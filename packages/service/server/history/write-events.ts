@@ -5,7 +5,7 @@ import { databaseProblem } from "../instance/database-replies.ts";
 import { mapPerService } from "../instance/service-state.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
 import { recordUsage } from "../inventory/lock-index.ts";
-import { appendEvents } from "./append-events.ts";
+import { appendEvents } from "./append-to-redis-stream.ts";
 
 /** The database assigns an event's ID. */
 export type NewEvent = Omit<LockEventBody, "id">;

@@ -59,7 +59,7 @@ function tenantKeys(service: Service, tenant: string | undefined) {
     latestLosses: prefixedKey("losses"),
     /** Key prefix for markers of recorded losses. */
     losses: prefixedKey("lost"),
-    /** Key prefix for the caller behind each holder or waiter: see locks/caller-records.ts. */
+    /** Key prefix for the caller behind each holder or waiter: see locks/holder-and-waiter-identities.ts. */
     callers: prefixedKey("caller"),
     /** Names of locks that may be in use: see lock-index.ts. */
     locks: prefixedKey("locks"),
@@ -80,7 +80,7 @@ export function crossTenantKeys({ options }: Service) {
     activity: prefixedKey("activity"),
     /** Scan progress: see database-scan.ts. */
     scan: prefixedKey("scan"),
-    /** When each tenant's next alert check is due: see alerts/check-schedule.ts. */
+    /** When each tenant's next alert check is due: see alerts/when-checks-are-due.ts. */
     checks: prefixedKey("checks"),
   } as const;
 }

@@ -2,7 +2,7 @@ import { storeConnection } from "@holdfast/sdk/commands";
 import { INSPECT_LIMIT } from "@holdfast/sdk/internal";
 import { timeLimits } from "../instance/store-request-limits.ts";
 import { batchedLockStore, type TenantContext } from "../instance/tenant-context.ts";
-import { chooseQueuesToInspect, withLiveWaiters } from "./live-waiters.ts";
+import { chooseQueuesToInspect, withLiveWaiters } from "./exclude-dead-waiters.ts";
 import type { LockSnapshot } from "./lock-snapshot.ts";
 import { chooseSharedLocksToInspect, withOldestHolder } from "./oldest-holders.ts";
 

@@ -151,8 +151,8 @@ function toJobSnapshot(foundJob: DecodedJob): JobSnapshot {
   const isInfrequent =
     nextAt !== null && nextAt.getTime() - (latestRun?.startedAt ?? 0) > INFREQUENT_INTERVAL_MS;
   const overdueAfterMs = allowedDelayMs(foundJob) + 1000;
-  // Find the first scheduled time after `now - overdueAfterMs`. Looking back this far catches a scheduled time that just
-  // passed but isn't overdue yet.
+  // Find the first scheduled time after `now - overdueAfterMs`. Looking back this far catches a scheduled time that
+  // just passed but isn't overdue yet.
   const dueAt = jobStatus({ ...foundJob, now: foundJob.now - overdueAfterMs }).nextAt?.getTime();
   return {
     job,

@@ -9,7 +9,7 @@ import type { Handlers, ServiceContext } from "../instance/handler-types.ts";
 import { createJobLockInspector } from "../instance/job-lock-inspector.ts";
 import { timeLimits } from "../instance/store-request-limits.ts";
 import { tenantContext } from "../instance/tenant-context.ts";
-import { recordLocksInUse } from "../locks/record-usage.ts";
+import { recordLocksInUse } from "../locks/mark-locks-in-use.ts";
 import { validationProblem } from "../problem-response.ts";
 import { readRecordsForPrincipal } from "./read-task-records.ts";
 

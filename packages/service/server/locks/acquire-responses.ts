@@ -1,8 +1,8 @@
 import { HoldfastError, type LockTimeoutError } from "@holdfast/sdk";
 import type { Claim } from "@holdfast/sdk/commands";
 import type { LeaseBody } from "../../protocol/index.ts";
-import type { EventInput } from "../history/record-events.ts";
-import { lockHeldProblem } from "../instance/error-to-problem.ts";
+import type { EventInput } from "../history/record-request-events.ts";
+import { lockHeldProblem } from "../instance/error-to-problem-details.ts";
 import type { Problem } from "../problem-response.ts";
 import type { LockBusyReply, LockRequest } from "./acquire-request.ts";
 

@@ -2,15 +2,15 @@ import { HoldfastError, type Json, type Lease, LockTimeoutError } from "@holdfas
 import type { Claim } from "@holdfast/sdk/commands";
 import type { HeldLease } from "@holdfast/sdk/internal";
 import { inBackground } from "../background-tasks.ts";
-import { recordEvents } from "../history/record-events.ts";
+import { recordEvents } from "../history/record-request-events.ts";
 import type { ServiceContext } from "../instance/handler-types.ts";
 import { Problem } from "../problem-response.ts";
 import type { LockRequest } from "./acquire-request.ts";
 import type { Granted } from "./acquire-responses.ts";
 import { attemptEndedError, waitTimeoutProblem } from "./acquire-responses.ts";
-import { hasAttemptId } from "./attempt-claims.ts";
-import { recordCaller } from "./caller-records.ts";
-import { clientClosedResponse, rejectOnShutdown } from "./deliver-lease.ts";
+import { hasAttemptId } from "./attempt-ids-and-owners.ts";
+import { recordCaller } from "./holder-and-waiter-identities.ts";
+import { clientClosedResponse, rejectOnShutdown } from "./send-lease-or-release.ts";
 import { createWaitingLockClient } from "./store-connection.ts";
 
 /**

@@ -2,7 +2,7 @@ import type { Claim } from "@holdfast/sdk/commands";
 import { displayNameFromMetadata } from "../../protocol/shared-types.ts";
 import { recordAuditEntry } from "../accounts/audit-log.ts";
 import { checkName, checkTtl, requireScope } from "../accounts/permissions.ts";
-import { recordEvents } from "../history/record-events.ts";
+import { recordEvents } from "../history/record-request-events.ts";
 import type { Handler, ServiceContext } from "../instance/handler-types.ts";
 import { timeLimits } from "../instance/store-request-limits.ts";
 import {
@@ -15,10 +15,10 @@ import {
 } from "./acquire-request.ts";
 import { attemptEndedError, toLeaseBody } from "./acquire-responses.ts";
 import { acquireWithWait } from "./acquire-with-wait.ts";
-import { hasAttemptId, newClaim, requireFullClaim } from "./attempt-claims.ts";
-import { extendCallerRecord, recordCaller } from "./caller-records.ts";
-import { deliverLease } from "./deliver-lease.ts";
-import { recordGrantUsage } from "./record-usage.ts";
+import { hasAttemptId, newClaim, requireFullClaim } from "./attempt-ids-and-owners.ts";
+import { extendCallerRecord, recordCaller } from "./holder-and-waiter-identities.ts";
+import { recordGrantUsage } from "./mark-locks-in-use.ts";
+import { deliverLease } from "./send-lease-or-release.ts";
 import { connectToLockStore } from "./store-connection.ts";
 import { acquireImmediately } from "./try-acquire.ts";
 

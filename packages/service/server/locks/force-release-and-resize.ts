@@ -4,11 +4,11 @@ import { displayNameFromMetadata } from "../../protocol/shared-types.ts";
 import { recordAuditEntry } from "../accounts/audit-log.ts";
 import { readActors } from "../history/held-leases.ts";
 import { catchUpOnHistory } from "../history/process-events.ts";
-import { type EventInput, recordEvents } from "../history/record-events.ts";
+import { type EventInput, recordEvents } from "../history/record-request-events.ts";
 import type { Handler, ServiceContext } from "../instance/handler-types.ts";
 import { timeLimits } from "../instance/store-request-limits.ts";
 import { tenantContext } from "../instance/tenant-context.ts";
-import { operationAttemptId } from "./attempt-claims.ts";
+import { operationAttemptId } from "./attempt-ids-and-owners.ts";
 import { connectToLockStore, readHolders } from "./store-connection.ts";
 
 /**

@@ -7,7 +7,7 @@ import { ROUND_TRIP_MS } from "../instance/store-request-limits.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant-context.ts";
 import { attemptHash } from "../tokens-and-hashes.ts";
 import type { LockRequest } from "./acquire-request.ts";
-import { isOwnAttempt } from "./attempt-claims.ts";
+import { isOwnAttempt } from "./attempt-ids-and-owners.ts";
 
 // Tracks the caller behind each holder or waiter. A lock stores only the attempt, and its metadata can't be trusted
 // because the caller sets it. So the caller is recorded in a separate Redis key.

@@ -6,7 +6,7 @@ import type { Handler, ServiceContext } from "../instance/handler-types.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
 import { tenantContext } from "../instance/tenant-context.ts";
 import type { ValidatedIssuer } from "../options/jwt-issuers.ts";
-import { type Caller, readCallers } from "./caller-records.ts";
+import { type Caller, readCallers } from "./holder-and-waiter-identities.ts";
 import { createLocksForRequest } from "./store-connection.ts";
 
 /** Reads lock state. Times use this service's clock. */

@@ -3,15 +3,15 @@ import { type Claim, READ_WRITE_CAPACITY, storeConnection } from "@holdfast/sdk/
 import { MODE_CHECK_FENCE } from "@holdfast/sdk/internal";
 import type { CountDownAnswer, LeaseBody, ReleaseAnswer, ReleaseRequest } from "../../protocol/index.ts";
 import { checkName, checkTtl } from "../accounts/permissions.ts";
-import { type EventInput, recordEvents } from "../history/record-events.ts";
+import { type EventInput, recordEvents } from "../history/record-request-events.ts";
 import type { Handler, ServiceContext } from "../instance/handler-types.ts";
 import { timeLimits } from "../instance/store-request-limits.ts";
 import { batchedLockStore, tenantContext } from "../instance/tenant-context.ts";
 import { Problem } from "../problem-response.ts";
 import { attemptHash } from "../tokens-and-hashes.ts";
 import { toLeaseBody } from "./acquire-responses.ts";
-import { claimForHeldLease, operationAttemptId } from "./attempt-claims.ts";
-import { extendCallerRecord } from "./caller-records.ts";
+import { claimForHeldLease, operationAttemptId } from "./attempt-ids-and-owners.ts";
+import { extendCallerRecord } from "./holder-and-waiter-identities.ts";
 import { recordRenewals } from "./record-renewals.ts";
 import { connectToLockStore, readHolders } from "./store-connection.ts";
 

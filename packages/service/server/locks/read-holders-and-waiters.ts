@@ -8,8 +8,8 @@ import type { LockSnapshot } from "../inventory/lock-snapshot.ts";
 import { readNamedLocks } from "../inventory/read-locks.ts";
 import type { Principal } from "../options/options.ts";
 import { attemptHash } from "../tokens-and-hashes.ts";
-import { isPrincipalScopedAttempt } from "./attempt-claims.ts";
-import { type Caller, readCallers } from "./caller-records.ts";
+import { isPrincipalScopedAttempt } from "./attempt-ids-and-owners.ts";
+import { type Caller, readCallers } from "./holder-and-waiter-identities.ts";
 
 // Reads the holders and waiters of many locks. One command fetches all the records. Queues and users cost more, so
 // they're only reread when a lock's record changes.

@@ -2,7 +2,7 @@ import { rememberRenewal } from "../history/lease-renewals.ts";
 import type { ServiceContext } from "../instance/handler-types.ts";
 import { tenantContext } from "../instance/tenant-context.ts";
 import { attemptHash } from "../tokens-and-hashes.ts";
-import { recordLocksInUse } from "./record-usage.ts";
+import { recordLocksInUse } from "./mark-locks-in-use.ts";
 
 interface ExtendedLease {
   readonly name: string;

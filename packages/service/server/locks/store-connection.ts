@@ -8,8 +8,8 @@ import {
 } from "@holdfast/sdk/commands";
 import { inBackground } from "../background-tasks.ts";
 import type { ServiceContext } from "../instance/handler-types.ts";
-import { countQuorumEvent } from "../instance/quorum-counters.ts";
 import { withOwnerLengthLimit } from "../instance/quorum-nodes.ts";
+import { countQuorumEvent } from "../instance/quorum-vote-metrics.ts";
 import {
   MAX_HOLDERS,
   MAX_REQUEST_TIMEOUT_MS,

@@ -4,15 +4,15 @@ import { createCleanUp } from "@holdfast/sdk/internal";
 import type { QueuedAnswer } from "../../protocol/index.ts";
 import { displayNameFromMetadata } from "../../protocol/shared-types.ts";
 import { inBackground } from "../background-tasks.ts";
-import { recordEvents } from "../history/record-events.ts";
+import { recordEvents } from "../history/record-request-events.ts";
 import type { ServiceContext } from "../instance/handler-types.ts";
 import { CANCEL_RETRY_WINDOW_MS, timeLimits } from "../instance/store-request-limits.ts";
 import { attemptHash } from "../tokens-and-hashes.ts";
 import { type LockRequest, toAttemptTerms } from "./acquire-request.ts";
 import type { Granted } from "./acquire-responses.ts";
 import { attemptEndedError, lockBusyProblem } from "./acquire-responses.ts";
-import { hasAttemptId } from "./attempt-claims.ts";
-import { recordCaller } from "./caller-records.ts";
+import { hasAttemptId } from "./attempt-ids-and-owners.ts";
+import { recordCaller } from "./holder-and-waiter-identities.ts";
 import { getOutageTracker } from "./outage-tracker.ts";
 import { connectToLockStore, readHolders } from "./store-connection.ts";
 

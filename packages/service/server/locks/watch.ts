@@ -3,7 +3,7 @@ import { getRuntimeKey } from "hono/adapter";
 import type { LockStatesBody } from "../../protocol/index.ts";
 import { sleepUnlessAborted } from "../abortable-sleep.ts";
 import { canAccessName, requireScope } from "../accounts/permissions.ts";
-import { parseChangedLockNames } from "../history/change-announcements.ts";
+import { parseChangedLockNames } from "../history/changed-locks-message.ts";
 import { databaseProblem } from "../instance/database-replies.ts";
 import type { Handler, ServiceContext } from "../instance/handler-types.ts";
 import { tenantContext } from "../instance/tenant-context.ts";

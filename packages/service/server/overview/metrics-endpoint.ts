@@ -3,7 +3,7 @@ import { DAY_MS } from "../history/per-minute-stats.ts";
 import { catchUpOnHistory } from "../history/process-events.ts";
 import { awaitReply } from "../instance/database-replies.ts";
 import type { ServiceContext } from "../instance/handler-types.ts";
-import { formatQuorumCounters } from "../instance/quorum-counters.ts";
+import { formatQuorumCounters } from "../instance/quorum-vote-metrics.ts";
 import { forTenant, type TenantContext, tenantContext } from "../instance/tenant-context.ts";
 import { advanceScan, SCAN_STEP_INTERVALS } from "../inventory/database-scan.ts";
 import { REQUESTS_PER_INVENTORY_READ } from "../inventory/read-locks.ts";

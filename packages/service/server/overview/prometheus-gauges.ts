@@ -1,7 +1,7 @@
 import { canAccessName } from "../accounts/permissions.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
 import type { ScanStatus } from "../inventory/database-scan.ts";
-import { countUncheckedQueues } from "../inventory/live-waiters.ts";
+import { countUncheckedQueues } from "../inventory/exclude-dead-waiters.ts";
 import { countLiveWaiters, isElectionLock, isOldestHolderUnknown } from "../inventory/lock-snapshot.ts";
 import { hasFailed, JOBS_REFRESH_INTERVALS, type JobInventory, readJobs } from "../inventory/read-jobs.ts";
 import { type LockInventory, readLocks } from "../inventory/read-locks.ts";

@@ -5,7 +5,7 @@ import { catchUpOnHistory } from "../history/process-events.ts";
 import { latestEvents } from "../history/read-stream-entries.ts";
 import type { ServiceContext } from "../instance/handler-types.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant-context.ts";
-import { countUncheckedQueues } from "../inventory/live-waiters.ts";
+import { countUncheckedQueues } from "../inventory/exclude-dead-waiters.ts";
 import { countLiveWaiters, isElectionLock, type LockSnapshot } from "../inventory/lock-snapshot.ts";
 import {
   hasFailed,

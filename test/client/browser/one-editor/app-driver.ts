@@ -1,6 +1,6 @@
 import type { Browser, BrowserContext, Page } from "puppeteer-core";
 import { expect, vi } from "vitest";
-import { type AppProcess, startApp } from "../../../platforms/example-harness.ts";
+import { type AppProcess, startApp } from "../../../platforms/start-example-apps.ts";
 
 // Helpers for starting the built examples/one-editor app and driving it as a user.
 

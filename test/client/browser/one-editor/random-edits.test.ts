@@ -3,8 +3,8 @@ import { createRandom } from "../../../../packages/dev/testing/seeded-random.ts"
 import { chromiumPath } from "../../../../scripts/system-packages.ts";
 import { startThrottledChromium } from "../../../support/puppeteer-browsers.ts";
 import { startOneEditor } from "./app-driver.ts";
+import { startNetwork } from "./network-fault-proxy.ts";
 import { SimulatedUser } from "./simulated-user.ts";
-import { startNetwork } from "./user-proxy.ts";
 
 // Two users act randomly in examples/one-editor, and no typed word may be lost. The seed fixes choices but not timing,
 // so failures also print the steps. Set HOLDFAST_PROPERTY_SEED for different choices.

@@ -1,5 +1,5 @@
 import type { Page } from "puppeteer-core";
-import type { Network } from "./user-proxy.ts";
+import type { Network } from "./network-fault-proxy.ts";
 
 /** A user who types unique words. Each action is one browser task, so renders can't interrupt it. */
 export class SimulatedUser {

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, vi } from "vitest";
 import type { RedisCommand } from "../../../../packages/sdk/core/index.ts";
 import { type Client, onEveryEngine } from "../../../support/fixture.ts";
-import { interruptAtEveryPoint, outcomeOf } from "../interrupted-writes.ts";
+import { interruptAtEveryPoint, outcomeOf } from "../interrupt-script-helper.ts";
 
 // ../write-faults.test.ts covers the guarantees shared by `update` and `transaction`.
 

@@ -4,7 +4,7 @@ import { describe, expect, it, vi } from "vitest";
 import { createLocks, type Lease } from "../../../../packages/sdk/core/index.ts";
 import { upstashStore } from "../../../../packages/sdk/stores/upstash/index.ts";
 import { type Client, onEveryEngine, TOKEN } from "../../../support/fixture.ts";
-import { interruptAtEveryPoint } from "../interrupted-writes.ts";
+import { interruptAtEveryPoint } from "../interrupt-script-helper.ts";
 
 // ../write-faults.test.ts covers the guarantees shared by `update` and `transaction`.
 

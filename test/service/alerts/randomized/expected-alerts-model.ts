@@ -1,4 +1,4 @@
-import { MINUTE_MS } from "../fixture.ts";
+import { MINUTE_MS } from "../service-with-webhook-fixture.ts";
 
 // Models the alerts expected by an observer of every run, hold, and wait, based on docs/guides/service/operations.md.
 // Shares no code with the service.

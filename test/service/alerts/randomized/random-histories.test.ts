@@ -2,7 +2,13 @@ import { expect, it } from "vitest";
 import { createRandom, type Random } from "../../../../packages/dev/testing/simulation/index.ts";
 import type { Alert } from "../../../../packages/service/server/alerts/create-alert.ts";
 import { onEveryEngine } from "../../../support/fixture.ts";
-import { type AlertsFixture, MINUTE_MS, sleep, startAlertsFixture, WEBHOOK_URL } from "../fixture.ts";
+import {
+  type AlertsFixture,
+  MINUTE_MS,
+  sleep,
+  startAlertsFixture,
+  WEBHOOK_URL,
+} from "../service-with-webhook-fixture.ts";
 import {
   type AlertSubject,
   findViolations,

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import type { Random } from "../../../../packages/dev/testing/simulation/index.ts";
 import { hasCode } from "../../../../packages/sdk/core/errors.ts";
-import { type AlertsFixture, MINUTE_MS, sleep } from "../fixture.ts";
+import { type AlertsFixture, MINUTE_MS, sleep } from "../service-with-webhook-fixture.ts";
 import {
   type AlertSubject,
   DELAY_MS,

@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { waitPastHourBoundary } from "../../../support/timing-tolerance.ts";
-import { type DashboardFixture, test, WAIT_OPTIONS } from "../fixture.ts";
+import { type DashboardFixture, test, WAIT_OPTIONS } from "../browser-and-worker-fixture.ts";
 
 const HOUR = 3_600_000;
 const MALICIOUS_MESSAGE = "<img src=x onerror=alert(5)>\u202egnp\n    at nightly (job.ts:1:2)";

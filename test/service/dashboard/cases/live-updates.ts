@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { test, WAIT_OPTIONS } from "../fixture.ts";
+import { test, WAIT_OPTIONS } from "../browser-and-worker-fixture.ts";
 
 // Live updates of locks.
 

@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { test, WAIT_OPTIONS } from "../fixture.ts";
+import { test, WAIT_OPTIONS } from "../browser-and-worker-fixture.ts";
 import { mockIncident, STUCK_LOCK } from "../mock-incident-responses.ts";
 
 const WIDTHS = [1440, 1024, 390];

@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { idempotent, onceKeyOfRequest } from "../../../../packages/sdk/http/index.ts";
 import { createOnce } from "../../../../packages/sdk/once/index.ts";
-import { test, WAIT_OPTIONS } from "../fixture.ts";
+import { test, WAIT_OPTIONS } from "../browser-and-worker-fixture.ts";
 
 // Finding out why a webhook or request was skipped, and allowing it to run again.
 

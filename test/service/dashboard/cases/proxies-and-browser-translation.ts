@@ -3,7 +3,7 @@ import { Hono } from "hono";
 import { proxy as forward } from "hono/proxy";
 import { expect } from "vitest";
 import { serve } from "../../../support/http-server.ts";
-import { test } from "../fixture.ts";
+import { test } from "../browser-and-worker-fixture.ts";
 
 // Tests the dashboard behind proxies and in browsers that translate pages.
 

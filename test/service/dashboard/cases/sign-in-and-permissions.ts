@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { OPERATOR_KEY, test, WAIT_OPTIONS } from "../fixture.ts";
+import { OPERATOR_KEY, test, WAIT_OPTIONS } from "../browser-and-worker-fixture.ts";
 
 // Signing in, and what each kind of key can use.
 

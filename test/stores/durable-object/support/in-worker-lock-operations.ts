@@ -4,8 +4,8 @@ import {
   durableObjectStore,
   type HoldfastBinding,
 } from "../../../../packages/sdk/stores/durable-object/index.ts";
+import { hold, type ObservedLease } from "./hold-and-record-lease.ts";
 import { callEach } from "./module-scope-clients.ts";
-import { hold, type ObservedLease } from "./observed-lease.ts";
 
 export type InWorkerMethods = ReturnType<typeof inWorkerMethods>;
 

@@ -7,7 +7,7 @@ import {
   type StorePair,
   withSubscriptions,
 } from "../../memory/differential/memory-and-redis-stores.ts";
-import { markerEvents } from "./forwarding-binding.ts";
+import { markerEvents } from "./node-to-workerd-binding.ts";
 import { objectControls, objectStore, START_MS } from "./object-helpers.ts";
 import type { Runtime } from "./workerd-process.ts";
 

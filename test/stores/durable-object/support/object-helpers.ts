@@ -1,9 +1,9 @@
 import { expect, vi } from "vitest";
 import type { Store } from "../../../../packages/sdk/core/index.ts";
 import { durableObjectStore } from "../../../../packages/sdk/stores/durable-object/index.ts";
-import { callObject, type ForwardingOptions, forwardingBinding } from "./forwarding-binding.ts";
 import type { InWorkerMethods } from "./in-worker-lock-operations.ts";
 import type { WatchedObject, WatchMethod } from "./instrumented-object.ts";
+import { callObject, type ForwardingOptions, forwardingBinding } from "./node-to-workerd-binding.ts";
 import type { Runtime } from "./workerd-process.ts";
 
 /** Start time for frozen clocks, far enough ahead that alarms never fire automatically. */

@@ -1,8 +1,8 @@
-import { mutex, UNQUEUED_TERMS } from "../../../../packages/sdk/core/commands/attempt-types.ts";
+import { mutex, UNQUEUED_TERMS } from "../../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
 import { lockCommands } from "../../../../packages/sdk/core/commands/lock-scripts.ts";
 import type { Store } from "../../../../packages/sdk/core/index.ts";
 import { storeCommands } from "../../../../packages/sdk/cron/commands/store-commands.ts";
-import { onceCommands } from "../../../../packages/sdk/once/commands/combined-lock-commands.ts";
+import { onceCommands } from "../../../../packages/sdk/once/commands/piggyback-on-lock-requests.ts";
 import { createOnce } from "../../../../packages/sdk/once/index.ts";
 import { jobLockName, taskLock } from "../../../../packages/sdk/runs/commands/redis-key-names.ts";
 

@@ -1,4 +1,5 @@
-// The test Worker. It forwards calls and sockets from `forwarding-binding.ts` and runs `in-worker-lock-operations.ts`.
+// The test Worker. It forwards calls and sockets from `node-to-workerd-binding.ts` and runs
+// `in-worker-lock-operations.ts`.
 // @ts-expect-error Only workerd has this module, with the flag `unsafe_module`.
 import unsafe from "workerd:unsafe";
 import type { HoldfastBinding } from "../../../../packages/sdk/stores/durable-object/index.ts";

@@ -45,7 +45,7 @@ export function isUntrackedRetry(state: LockSequenceState, name: string, id: str
 
 // 2. Batches. The memory store serves all waiters that fit in one step. A script serves a limited number and leaves the
 //    rest to the next script, so it may reply before all are served. A script also removes at most 250 expired leases.
-//    No sequence has that many, so test/lua/interrupted/command-limits.test.ts covers that limit.
+//    No sequence has that many, so test/lua/interrupted/commands-per-script-limit.test.ts covers that limit.
 
 /** The smallest batch size, used when a script operates on two locks. */
 export const MIN_BATCH_SIZE = 6;

@@ -1,5 +1,5 @@
 import type { CommandSuite } from "./compare-stores.ts";
-import { guardSuite } from "./guard-suite.ts";
+import { guardSuite } from "./fenced-write-suite.ts";
 import { isFirstSuite } from "./is-first-suite.ts";
 import { jobs, once } from "./jobs/generate-operations.ts";
 import { lockSuite } from "./locks/generate-operations.ts";

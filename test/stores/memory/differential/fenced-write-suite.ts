@@ -2,7 +2,7 @@ import {
   type GuardAction,
   type GuardRequest,
   guardCommand,
-} from "../../../../packages/sdk/core/commands/guard-command.ts";
+} from "../../../../packages/sdk/core/commands/fenced-write-guard-command.ts";
 import { fencesTable, valuesTable } from "../../../../packages/sdk/stores/memory/guard-command.ts";
 import {
   assertSame,

@@ -1,4 +1,4 @@
-import { type FirstRequest, firstCommand } from "../../../../packages/sdk/first/commands/first-command.ts";
+import { type FirstRequest, firstCommand } from "../../../../packages/sdk/first/commands/is-first-command.ts";
 import { isFirstRecordsTable } from "../../../../packages/sdk/stores/memory/is-first-command.ts";
 import {
   assertSame,

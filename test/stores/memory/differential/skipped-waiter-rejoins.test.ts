@@ -1,5 +1,8 @@
 import { expect, it } from "vitest";
-import { type Target, UNQUEUED_TERMS } from "../../../../packages/sdk/core/commands/attempt-types.ts";
+import {
+  type Target,
+  UNQUEUED_TERMS,
+} from "../../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
 import { lockCommands } from "../../../../packages/sdk/core/commands/lock-scripts.ts";
 import type { Reply, Store } from "../../../../packages/sdk/core/index.ts";
 import {

@@ -2,12 +2,12 @@ import { createLocks } from "holdfast";
 import { cloudflareCron } from "holdfast/cron/platforms";
 import { createOnce } from "holdfast/once";
 import { sleep, type WaitUntil } from "../../edge/workers/create-worker.ts";
-import { METER_URL } from "./metered-object.ts";
+import { METER_URL } from "./billed-usage-meter.ts";
 import { type Connection, connect, type Env, type StoreName } from "./stores.ts";
 
 // A Worker that runs the same operations on either store. Each request creates its own client.
 
-export { MeteredObject } from "./metered-object.ts";
+export { MeteredObject } from "./billed-usage-meter.ts";
 
 export type Operations = ReturnType<typeof createOperations>;
 

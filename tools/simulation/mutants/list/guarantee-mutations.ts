@@ -44,7 +44,7 @@ export const GUARANTEE_MUTATIONS: MutationsByFile = {
       seed: 5,
     },
   },
-  "core/lease/nested.ts": {
+  "core/lease/reentrant-lease.ts": {
     "nested-lease-keeps-its-mode": {
       description: "A nested write lease outlives the downgrade of the outermost one.",
       find: 'return mode === "shared" ? mode : lease.mode;',

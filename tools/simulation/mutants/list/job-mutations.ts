@@ -11,7 +11,7 @@ export const JOB_MUTATIONS: MutationsByFile = {
       seed: 2,
     },
   },
-  "cron/job/combined-lock-requests.ts": {
+  "cron/job/lock-and-start-together.ts": {
     "only-attempt-carried": {
       description: "A job's only attempt begins with its first request, whose reply may be lost.",
       find: "taskPlan.params.attempts === 1",
@@ -20,11 +20,11 @@ export const JOB_MUTATIONS: MutationsByFile = {
       seed: 1,
     },
   },
-  "cron/status/on-missed-report.ts": {
+  "cron/status/build-missed-runs-report.ts": {
     "withdrawn-start-has-reported": {
       description: "onMissed begins at the latest start, although that was withdrawn.",
-      find: "findReportStart(\n",
-      replace: 'previousOccurrenceRecord?.state === "idle" ? previousAt : findReportStart(\n',
+      find: "const from = findReportStart(\n",
+      replace: 'const from = previousOccurrenceRecord?.state === "idle" ? previousAt : findReportStart(\n',
       primitive: "cron",
       seed: 4,
     },

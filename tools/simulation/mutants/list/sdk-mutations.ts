@@ -104,7 +104,7 @@ export const CLIENT_MUTATIONS: MutationsByFile = {
       seed: 37,
     },
   },
-  "core/lease/convert-mode.ts": {
+  "core/lease/upgrade-and-downgrade.ts": {
     "refused-upgrade-is-taken-for-one": {
       description: "A reader whose upgrade was refused believes that it is the writer.",
       find: "  return reply.status;",

@@ -22,8 +22,8 @@ const NO_FENCING_TOKEN: Pick<FencingToken, "fence" | "op"> = { fence: Number.NEG
 
 function checkServerFences({ name, serverHolds }: LockHistory, report: ReportViolation): void {
   const opByFence = new Map<number, Operation>();
-  // Tokens issued by one script may be in any order, so compare each with `highestEarlierScriptToken`, the highest token from
-  // earlier scripts.
+  // Tokens issued by one script may be in any order, so compare each with `highestEarlierScriptToken`, the highest
+  // token from earlier scripts.
   let highestEarlierScriptToken = NO_FENCING_TOKEN;
   let highestToken = NO_FENCING_TOKEN;
   let currentServerState: ServerState | undefined;

@@ -3,7 +3,7 @@
 --   { separator = ' ', fields = { { name, tonumber or tostring }, ... } }
 --
 -- Only the last field may contain the separator. When a call references its form by name, the build replaces
--- it with equivalent unrolled code (scripts/lua/inline-delimited-codecs.ts).
+-- it with equivalent unrolled code (scripts/lua/generate-string-codecs.ts).
 local Form = {}
 
 -- Formats a number at full precision. Lua's own conversion keeps only 14 digits, and a fencing token has 16.

@@ -1,5 +1,5 @@
 -- A waiter is an attempt plus everything needed to grant it the lock. Its encoded form, the queue entry, is
--- both passed to acquire.lua and stored in the queue. The client encodes it (attempt-types.ts).
+-- both passed to acquire.lua and stored in the queue. The client encodes it (acquire-attempt-fields.ts).
 local Form = require('locks.delimited')
 
 local Waiter = {}

@@ -7,8 +7,8 @@ import {
   createInvocationHandler,
   type ScheduledRun,
 } from "../create-invocation-handler.ts";
-import { requireDone } from "../outcome-responses.ts";
-import { type CloudflareContext, runAndAwaitBackgroundWork } from "./background-work.ts";
+import { requireDone } from "../outcome-to-http-response.ts";
+import { type CloudflareContext, runAndAwaitBackgroundWork } from "./await-wait-until-promises.ts";
 import { type CloudflareTrigger, fromCloudflare } from "./identify-occurrence.ts";
 import { chooseTtlMs, MAX_WAIT_REQUESTS, TRIGGER_TIME_LIMIT_MS } from "./lease-limits.ts";
 import { type Controller, checkScheduledArguments, mergeRunWithController } from "./scheduled-controller.ts";

@@ -1,6 +1,6 @@
 import type { DeliveryOrigin } from "../../job/delivery-origin.ts";
 import { parseTime } from "../../schedule/iso-time.ts";
-import { shortenTriggerName } from "../trigger-name.ts";
+import { shortenTriggerName } from "../shorten-trigger-name.ts";
 import {
   describeInvalidTime,
   EVENT_INPUT_ADVICE,

@@ -6,7 +6,7 @@ import type { Outcome } from "../../job/delivery-outcome.ts";
 import { attachRunProperty } from "../attach-run-property.ts";
 import { type CronHandlerOptions, createInvocationHandler } from "../create-invocation-handler.ts";
 import { findJobName, type JobName } from "../job-name.ts";
-import { requireDone } from "../outcome-responses.ts";
+import { requireDone } from "../outcome-to-http-response.ts";
 import { callHandler, type LambdaHandler } from "./call-lambda-handler.ts";
 import { describeInvocation } from "./describe-invocation.ts";
 import type { ScheduledEvent } from "./identify-occurrence.ts";

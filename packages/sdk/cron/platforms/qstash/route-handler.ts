@@ -9,7 +9,7 @@ import { asRedirectOr404 } from "../../../runs/results/thrown-redirect-or-404.ts
 import { attachRunProperty, type WithRun } from "../attach-run-property.ts";
 import { type CronHandlerOptions, createInvocationHandler } from "../create-invocation-handler.ts";
 import { findJobName, type JobName, missingNameResponse } from "../job-name.ts";
-import { answerFor, holdfastErrorResponse } from "../outcome-responses.ts";
+import { answerFor, holdfastErrorResponse } from "../outcome-to-http-response.ts";
 import { findVercelTimeLimit } from "../vercel-deadline.ts";
 import { hasValidSecret, readSecrets } from "../verify-cron-secret.ts";
 import { type HonoContext, type IncomingRequest, readIncomingRequest } from "./incoming-request.ts";

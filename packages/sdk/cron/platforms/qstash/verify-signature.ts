@@ -1,5 +1,5 @@
 import { base64url, type JWTPayload, jwtVerify } from "jose";
-import { hash } from "../../../core/digest.ts";
+import { hash } from "../../../core/sha-hashes.ts";
 import type { IncomingRequest } from "./incoming-request.ts";
 import { matchesSignedUrl } from "./signed-url.ts";
 

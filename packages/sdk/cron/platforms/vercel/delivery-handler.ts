@@ -14,12 +14,12 @@ import {
   type ScheduledRun,
 } from "../create-invocation-handler.ts";
 import { findJobName, type JobName, missingNameResponse } from "../job-name.ts";
-import { holdfastErrorResponse, responseForOutcome } from "../outcome-responses.ts";
+import { holdfastErrorResponse, responseForOutcome } from "../outcome-to-http-response.ts";
 import { findVercelTimeLimit } from "../vercel-deadline.ts";
 import { hasValidSecret, readSecrets } from "../verify-cron-secret.ts";
-import { describeInvocation } from "./describe-invocation.ts";
 import { rejectUnauthorized } from "./reject-unauthorized.ts";
 import type { RequestAdapter } from "./request-adapter.ts";
+import { describeInvocation } from "./request-to-run-options.ts";
 
 /** Vercel terminates a function after five minutes unless it sets `maxDuration`. */
 const DEFAULT_TIME_LIMIT_MS = 5 * MINUTE_MS;

@@ -1,7 +1,7 @@
 import type { DeliveryOrigin } from "../../job/delivery-origin.ts";
 import type { CronRunOptions } from "../../job/run-options.ts";
 import { manualOccurrence } from "../../schedule/occurrence.ts";
-import { shortenTriggerName } from "../trigger-name.ts";
+import { shortenTriggerName } from "../shorten-trigger-name.ts";
 import { findLongestDelayMs, fromVercel, readScheduleName } from "./identify-occurrence.ts";
 import type { WebRequest } from "./request-adapter.ts";
 

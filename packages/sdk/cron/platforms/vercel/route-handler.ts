@@ -3,8 +3,8 @@ import type { CronHandlerOptions, ScheduledRun } from "../create-invocation-hand
 import type { JobName } from "../job-name.ts";
 import { awaitResponseEnd } from "./await-response-end.ts";
 import { createDeliveryHandler } from "./delivery-handler.ts";
+import { trackNextCallback } from "./detect-express-next-errors.ts";
 import { createRequestAdapter, type RouteInput, type RouteResponse } from "./request-adapter.ts";
-import { trackNextCallback } from "./track-next-callback.ts";
 
 /**
  * Creates a route for a Vercel schedule or cron job that runs your function once per scheduled time of each schedule

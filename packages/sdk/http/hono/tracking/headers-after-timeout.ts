@@ -1,7 +1,7 @@
 import type { Context, Next } from "hono";
 import { onResponse, replaceMethod } from "./intercept-context-writes.ts";
-import { isBodyInUse } from "./response-body-end.ts";
 import { consumeStatusCalls, readStepStatus, trackStatusCalls } from "./status-after-timeout.ts";
+import { isBodyInUse } from "./wait-for-body-end.ts";
 
 // After a timeout, the handler shares its context with the response sent to the client. Builders such as `c.json()`
 // copy that response's headers, so the handler's response would inherit the timeout's content type, encoding, or

@@ -1,6 +1,6 @@
 import type { Context } from "hono";
 import { ENCODING_HEADERS } from "../../../core/calls/detect-decompressed-body.ts";
-import { isBodyInUse } from "./response-body-end.ts";
+import { isBodyInUse } from "./wait-for-body-end.ts";
 
 /**
  * Called before a response becomes `c.res` and Hono merges in the previous response's headers. Can return a

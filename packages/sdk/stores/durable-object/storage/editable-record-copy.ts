@@ -1,10 +1,10 @@
-import { newerVersionError } from "../../../core/commands/script-caller.ts";
+import { newerVersionError } from "../../../core/commands/run-lock-script.ts";
 import { HOUR_MS } from "../../../runs/limits-and-validation.ts";
 import type { TableName } from "../../memory/database/database.ts";
 import type { ExpiringValue } from "../../memory/database/expiring-table.ts";
 import { type Lock, withComputedExpiry } from "../../memory/lock/lock-state.ts";
 import type { Storage } from "../cloudflare-types.ts";
-import { decodeTaggedJson, encodeTaggedJson } from "../tagged-json.ts";
+import { decodeTaggedJson, encodeTaggedJson } from "../type-preserving-json.ts";
 import { FORMAT_VERSION, readRecord, type StoredRecord, writeRecord } from "./sql-queries.ts";
 
 /**

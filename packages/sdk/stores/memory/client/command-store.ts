@@ -1,9 +1,9 @@
-import type { GuardStore } from "../../../core/commands/guard-command.ts";
-import type { CommandStore } from "../../../core/commands/scriptless-store.ts";
+import type { GuardStore } from "../../../core/commands/fenced-write-guard-command.ts";
+import type { CommandStore } from "../../../core/commands/store-without-lua.ts";
 import { invalid } from "../../../core/errors.ts";
 import type { Reply, RunOptions, Store } from "../../../core/store/store.ts";
-import type { FirstStore } from "../../../first/commands/first-command.ts";
-import type { OnceStore } from "../../../once/commands/combined-lock-commands.ts";
+import type { FirstStore } from "../../../first/commands/is-first-command.ts";
+import type { OnceStore } from "../../../once/commands/piggyback-on-lock-requests.ts";
 import type { CronStore } from "../../../runs/commands/cron-store.ts";
 import type { CombinedJobStore } from "../../../runs/commands/piggyback-job-commands.ts";
 import type { CommandCall } from "../command-registry.ts";

@@ -1,6 +1,6 @@
 import { subscribeTo } from "../../../core/commands/lock-client-connection.ts";
 import type { RunOptions, Store } from "../../../core/store/store.ts";
-import type { OnceCommands } from "../../../once/commands/combined-lock-commands.ts";
+import type { OnceCommands } from "../../../once/commands/piggyback-on-lock-requests.ts";
 import type { CronStoreCommands } from "../../../runs/commands/cron-store.ts";
 import type { CombinedJobCommands } from "../../../runs/commands/piggyback-job-commands.ts";
 import type { InspectsLocks } from "../../../runs/commands/task-reader.ts";

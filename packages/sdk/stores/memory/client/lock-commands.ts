@@ -1,6 +1,6 @@
 import { listNames } from "../../../core/commands/list-keys.ts";
 import type { StoreCommands } from "../../../core/commands/lock-commands.ts";
-import { withEvents } from "../../../core/commands/script-caller.ts";
+import { withEvents } from "../../../core/commands/run-lock-script.ts";
 import { checkValueKey } from "../../../core/commands/update-value-commands.ts";
 import type { Emit, Verb } from "../../../core/events.ts";
 import type { Store } from "../../../core/store/store.ts";

@@ -8,7 +8,7 @@ import {
   rejectAsRunning,
   rejectAsSucceeded,
   rejectAsTooSoon,
-} from "./begin-rejections.ts";
+} from "./attempt-rejection-replies.ts";
 import {
   clampScheduledTime,
   extendJobRetention,

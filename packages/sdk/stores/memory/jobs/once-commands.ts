@@ -1,4 +1,4 @@
-import type { Claim } from "../../../core/commands/attempt-types.ts";
+import type { Claim } from "../../../core/commands/acquire-attempt-fields.ts";
 import type { AcquireMode } from "../../../core/commands/lease-commands.ts";
 import type {
   PiggybackAcquireReply,
@@ -9,7 +9,7 @@ import type {
   OnceBeginRequest,
   OnceCallId,
   OnceFinishRequest,
-} from "../../../once/commands/combined-lock-commands.ts";
+} from "../../../once/commands/piggyback-on-lock-requests.ts";
 import type { FinishReply } from "../../../runs/commands/task-commands.ts";
 import { fingerprintsDiffer } from "../../../runs/limits-and-validation.ts";
 import type { CommandContext } from "../database/database.ts";

@@ -6,7 +6,8 @@ import type { Table } from "../database/expiring-table.ts";
 // A task is a job occurrence or a `once` key. Its attempts run one at a time under an ordinary lock, and its state
 // determines whether another is needed.
 //
-// Suggested reading order: begin-attempt.ts, finish-attempt.ts, piggyback-commands.ts, once-commands.ts, job-state.ts.
+// Suggested reading order: begin-attempt.ts, finish-attempt.ts, piggyback-on-lock-requests.ts, once-commands.ts,
+// job-state.ts.
 
 /** Identifies an attempt by its fencing token and its number within that lease. Both only increase. */
 export interface AttemptId {
@@ -74,8 +75,8 @@ export function saveTask(context: CommandContext, task: TaskState, retentionMs: 
 }
 
 /**
- * Keeps a task for at least `retentionMs` from now. Used when no function ran. Unlike `saveTask`, this doesn't restart the
- * `longestKeepMs` period.
+ * Keeps a task for at least `retentionMs` from now. Used when no function ran. Unlike `saveTask`, this doesn't restart
+ * the `longestKeepMs` period.
  */
 export function extendTaskRetention(context: CommandContext, task: TaskState, retentionMs: number): void {
   task.keptUntil = Math.max(task.keptUntil, context.now + retentionMs);

@@ -1,4 +1,4 @@
-import { type AttemptTerms, type Claim, mutex } from "../../../core/commands/attempt-types.ts";
+import { type AttemptTerms, type Claim, mutex } from "../../../core/commands/acquire-attempt-fields.ts";
 import type { AcquireAllReply } from "../../../core/commands/decode-replies.ts";
 import type { CommandContext } from "../database/database.ts";
 import { kindMismatchError } from "../database/lock-names-table.ts";

@@ -1,4 +1,4 @@
-import type { Target } from "../../../core/commands/attempt-types.ts";
+import type { Target } from "../../../core/commands/acquire-attempt-fields.ts";
 import type { CommandContext } from "../database/database.ts";
 import { lockNamesTable } from "../database/lock-names-table.ts";
 import { endLease, expireLeases } from "./holders.ts";
@@ -9,8 +9,8 @@ import { advanceLockState } from "./waiter-queue.ts";
 // Operator commands. `callId` identifies each call so that a retry doesn't undo later changes.
 
 /**
- * Revokes all leases and returns whether there were any. Pass a fencing token or attempt hash as `fenceOrAttemptHash` to
- * revoke just that lease.
+ * Revokes all leases and returns whether there were any. Pass a fencing token or attempt hash as `fenceOrAttemptHash`
+ * to revoke just that lease.
  */
 export function forceRelease(
   context: CommandContext,

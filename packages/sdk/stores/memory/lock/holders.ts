@@ -1,4 +1,4 @@
-import type { Claim } from "../../../core/commands/attempt-types.ts";
+import type { Claim } from "../../../core/commands/acquire-attempt-fields.ts";
 import type { Busy } from "../../../core/commands/decode-replies.ts";
 import { type Holder, type Lock, type LockRequest, recordRequestOutcome } from "./lock-state.ts";
 

@@ -1,6 +1,6 @@
 import { sha1 } from "@noble/hashes/legacy.js";
 import { bytesToHex, utf8ToBytes } from "@noble/hashes/utils.js";
-import type { AttemptTerms } from "../../../core/commands/attempt-types.ts";
+import type { AttemptTerms } from "../../../core/commands/acquire-attempt-fields.ts";
 import type { HolderReply, InspectReply, WaiterReply } from "../../../core/commands/decode-replies.ts";
 import type { ListedLock } from "../../../core/commands/read-lock-records.ts";
 import type { Json } from "../../../core/types.ts";

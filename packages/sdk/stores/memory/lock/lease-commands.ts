@@ -1,4 +1,4 @@
-import type { Claim, Target } from "../../../core/commands/attempt-types.ts";
+import type { Claim, Target } from "../../../core/commands/acquire-attempt-fields.ts";
 import type { ConvertReply } from "../../../core/commands/decode-replies.ts";
 import type { LeaseMode } from "../../../core/types.ts";
 import type { CommandContext } from "../database/database.ts";

@@ -1,4 +1,4 @@
-import type { AttemptTerms, Claim, LockKind, Target } from "../../../core/commands/attempt-types.ts";
+import type { AttemptTerms, Claim, LockKind, Target } from "../../../core/commands/acquire-attempt-fields.ts";
 import type { LeaseMode } from "../../../core/types.ts";
 import type { CommandContext } from "../database/database.ts";
 import { kindMismatchError, lockNamesTable } from "../database/lock-names-table.ts";

@@ -3,8 +3,8 @@ import { HoldfastError } from "../../../core/index.ts";
 import type { OpenSubscriber } from "./shared-subscriber.ts";
 
 /**
- * Sends a command and returns the reply, modifying neither. Call `getSignal()` to get the signal that aborts waiting for
- * the reply.
+ * Sends a command and returns the reply, modifying neither. Call `getSignal()` to get the signal that aborts waiting
+ * for the reply.
  */
 export type SendCommand = (command: readonly string[], getSignal: () => AbortSignal) => Promise<unknown>;
 

@@ -1,9 +1,9 @@
 import type { HistoryBody } from "../../../protocol/index.ts";
 import { now } from "../api/server-clock.ts";
 import { useQuery } from "../state/poller.ts";
-import { linkTo } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
 import { type AttemptSpan, buildSpans, spanStartTime } from "../state/timeline-spans.ts";
+import { linkTo } from "../state/url-hash-router.ts";
 import { formatDuration } from "./formatters.ts";
 import { AbsoluteTime } from "./time-and-lock-labels.tsx";
 import { EmptyState, ErrorNotice, Table } from "./ui-primitives.tsx";

@@ -1,6 +1,6 @@
 import { describeProblem, findLatestRun, stateOfJob } from "../state/job-run-status.ts";
 import type { JobRow } from "../state/load-jobs.ts";
-import { linkTo } from "../state/route.ts";
+import { linkTo } from "../state/url-hash-router.ts";
 import { RUN_ICONS, StatusIcon, StatusLabel } from "./status-icons.tsx";
 import { formatElapsed, RelativeTime } from "./time-and-lock-labels.tsx";
 import { Table } from "./ui-primitives.tsx";

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { setViewParams, viewParams } from "../state/route.ts";
+import { setViewParams, viewParams } from "../state/url-hash-router.ts";
 
 interface ToggleGroupProps<V extends string | number> {
   readonly label: string;

@@ -1,6 +1,6 @@
 import type { LockRow } from "../../../protocol/index.ts";
 import { now } from "../api/server-clock.ts";
-import { linkTo, setViewParams } from "../state/route.ts";
+import { linkTo, setViewParams } from "../state/url-hash-router.ts";
 import { formatAge, formatCount } from "./formatters.ts";
 import { FencingToken, KindLabel, TimeLeft } from "./time-and-lock-labels.tsx";
 import { Table } from "./ui-primitives.tsx";

@@ -1,7 +1,7 @@
 import type { InspectionBody, LockEventBody } from "../../../protocol/index.ts";
 import { now } from "../api/server-clock.ts";
-import { setViewParams, viewParams } from "../state/route.ts";
 import { type AttemptSpan, assignSpansToLanes, buildSpans, spanStartTime } from "../state/timeline-spans.ts";
+import { setViewParams, viewParams } from "../state/url-hash-router.ts";
 import { Chart } from "./chart.tsx";
 import { escapeInvisible, formatDuration, formatTime, pluralize } from "./formatters.ts";
 import { ToggleGroup } from "./list-controls.tsx";

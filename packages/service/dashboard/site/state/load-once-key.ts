@@ -1,6 +1,6 @@
 import { taskLock } from "@holdfast/sdk/cron";
 import { type ExplainedKey, explainKey, hasCode } from "@holdfast/sdk/internal";
-import { canAccessName } from "../../../protocol/allowed-names.ts";
+import { canAccessName } from "../../../protocol/allowed-lock-names.ts";
 import { ApiError } from "../api/client.ts";
 import type { Session } from "./session.ts";
 

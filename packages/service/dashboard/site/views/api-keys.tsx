@@ -7,8 +7,8 @@ import { RelativeTime } from "../components/time-and-lock-labels.tsx";
 import { EmptyState, PageTitle, QueryResult, Table } from "../components/ui-primitives.tsx";
 import { SafeText } from "../components/untrusted-text.tsx";
 import { useQuery } from "../state/poller.ts";
-import { viewParams } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
+import { viewParams } from "../state/url-hash-router.ts";
 
 type DialogState =
   | { readonly type: "create" }

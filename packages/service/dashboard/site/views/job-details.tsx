@@ -13,7 +13,6 @@ import { SafeText } from "../components/untrusted-text.tsx";
 import { type Run, runDurationMs } from "../state/job-run-status.ts";
 import { type JobDetails, loadJob } from "../state/load-jobs.ts";
 import { usePoller } from "../state/poller.ts";
-import { linkTo } from "../state/route.ts";
 import {
   buildCalendar,
   type CalendarUnit,
@@ -21,6 +20,7 @@ import {
   formatSlotTime,
 } from "../state/run-calendar-grid.ts";
 import type { Session } from "../state/session.ts";
+import { linkTo } from "../state/url-hash-router.ts";
 
 const POLL_OPTIONS = { pollIntervalMs: 10_000, minIntervalMs: 2000 };
 const UNIT_OPTIONS = [

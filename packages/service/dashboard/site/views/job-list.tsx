@@ -7,8 +7,8 @@ import { EmptyState, PageTitle, QueryResult } from "../components/ui-primitives.
 import { listFailedRuns, type Run } from "../state/job-run-status.ts";
 import { type JobList, loadJobs } from "../state/load-jobs.ts";
 import { usePoller } from "../state/poller.ts";
-import { viewParams } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
+import { viewParams } from "../state/url-hash-router.ts";
 
 const POLL_OPTIONS = { pollIntervalMs: 30_000, minIntervalMs: 5000 };
 

@@ -12,8 +12,8 @@ import { EmptyState, PageTitle, QueryResult } from "../components/ui-primitives.
 import { SafeText } from "../components/untrusted-text.tsx";
 import { watchLockEvents } from "../state/lock-event-stream.ts";
 import { useQuery } from "../state/poller.ts";
-import { linkTo, setViewParams, type ViewParams, viewParams } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
+import { linkTo, setViewParams, type ViewParams, viewParams } from "../state/url-hash-router.ts";
 
 const POLL_OPTIONS = { pollIntervalMs: 10_000, minIntervalMs: 2000 };
 const KIND_OPTIONS = [

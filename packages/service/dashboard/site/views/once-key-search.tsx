@@ -6,8 +6,8 @@ import { SearchField, ToggleGroup } from "../components/list-controls.tsx";
 import { OnceKeyList } from "../components/once-key-cards.tsx";
 import { EmptyState, PageTitle } from "../components/ui-primitives.tsx";
 import { canReadOnceKey } from "../state/load-once-key.ts";
-import { setViewParams, viewParams } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
+import { setViewParams, viewParams } from "../state/url-hash-router.ts";
 
 const SEARCH_MODES = [
   ["Once key", ""],

@@ -6,8 +6,8 @@ import { QuorumNodesPanel } from "../components/quorum-nodes.tsx";
 import { type Color, Legend } from "../components/status-icons.tsx";
 import { DetailItem, EmptyState, PageTitle, QueryResult, Table } from "../components/ui-primitives.tsx";
 import { useQuery } from "../state/poller.ts";
-import { setViewParams, viewParams } from "../state/route.ts";
 import type { Session } from "../state/session.ts";
+import { setViewParams, viewParams } from "../state/url-hash-router.ts";
 
 const TIME_RANGES = [
   ["15 min", 15],

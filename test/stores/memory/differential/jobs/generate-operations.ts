@@ -2,10 +2,10 @@ import type { Random } from "../../../../../packages/dev/testing/seeded-random.t
 import { DAY_MS } from "../../../../../packages/sdk/core/argument-limits.ts";
 import type { Task } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
 import { type CommandSuite, pickClockAdvance, pickWeighted } from "../compare-stores.ts";
-import * as carried from "./combined-lock-operations.ts";
 import { JOB, JobSequenceState } from "./operation-sequence-state.ts";
 import type { Delivery, JobOperation, RunOutcome } from "./operations.ts";
 import * as moves from "./operations.ts";
+import * as carried from "./piggyback-on-lock-operations.ts";
 
 const TIMES = ["2030-01-01T00:00:00.000Z", "2030-01-01T01:00:00.000Z", "2030-01-01T02:00:00.000Z"];
 const OCCURRENCES = [...TIMES, "message-1", "message-2"].map((occurrence) => ({ job: JOB, occurrence }));

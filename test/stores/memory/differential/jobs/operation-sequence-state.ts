@@ -1,11 +1,11 @@
 import type { LockCommands } from "../../../../../packages/sdk/core/commands/lock-commands.ts";
 import { lockCommands } from "../../../../../packages/sdk/core/commands/lock-scripts.ts";
-import { combinedJobCommands } from "../../../../../packages/sdk/cron/commands/job-lock-piggyback.ts";
+import { combinedJobCommands } from "../../../../../packages/sdk/cron/commands/piggyback-on-lock-requests.ts";
 import { storeCommands } from "../../../../../packages/sdk/cron/commands/store-commands.ts";
 import {
   type OnceCommands,
   onceCommands,
-} from "../../../../../packages/sdk/once/commands/combined-lock-commands.ts";
+} from "../../../../../packages/sdk/once/commands/piggyback-on-lock-requests.ts";
 import type { CombinedJobCommands } from "../../../../../packages/sdk/runs/commands/piggyback-job-commands.ts";
 import {
   jobKeys,

@@ -1,4 +1,4 @@
-import { mutex, UNQUEUED_TERMS } from "../../../../../packages/sdk/core/commands/attempt-types.ts";
+import { mutex, UNQUEUED_TERMS } from "../../../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
 import { chooseLockName } from "../../../../../packages/sdk/runs/commands/redis-key-names.ts";
 import type { BeginAsk, FinishAsk, Task } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
 import type { Operation } from "../compare-stores.ts";

@@ -1,4 +1,4 @@
-import { mutex, UNQUEUED_TERMS } from "../../../../../packages/sdk/core/commands/attempt-types.ts";
+import { mutex, UNQUEUED_TERMS } from "../../../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
 import { chooseLockName, taskLock } from "../../../../../packages/sdk/runs/commands/redis-key-names.ts";
 import type { BeginAsk } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
 import {

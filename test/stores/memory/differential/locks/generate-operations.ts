@@ -1,5 +1,5 @@
 import type { Random } from "../../../../../packages/dev/testing/seeded-random.ts";
-import type { LockKind } from "../../../../../packages/sdk/core/commands/attempt-types.ts";
+import type { LockKind } from "../../../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
 import { latchChannel } from "../../../../../packages/sdk/core/commands/notification-channels.ts";
 import { type CommandSuite, pickClockAdvance, pickWeighted } from "../compare-stores.ts";
 import { advanceTime, withPause } from "./advance-time.ts";

@@ -1,5 +1,5 @@
 import { READ_WRITE_CAPACITY } from "../../../../../packages/sdk/core/argument-limits.ts";
-import type { Target } from "../../../../../packages/sdk/core/commands/attempt-types.ts";
+import type { Target } from "../../../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
 import type { AcquireMode } from "../../../../../packages/sdk/core/commands/lease-commands.ts";
 import type { LatchAsk } from "../../../../../packages/sdk/core/commands/lock-commands.ts";
 import type { LeaseMode } from "../../../../../packages/sdk/core/types.ts";

@@ -5,7 +5,7 @@ import {
   type LockKind,
   mutex,
   type Target,
-} from "../../../../../packages/sdk/core/commands/attempt-types.ts";
+} from "../../../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
 import type { AcquireMode } from "../../../../../packages/sdk/core/commands/lease-commands.ts";
 import type { LatchAsk } from "../../../../../packages/sdk/core/commands/lock-commands.ts";
 import { pickWeighted } from "../compare-stores.ts";
