@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { bundleApp } from "../support/bundle-app.ts";
-import { npmNodeFile } from "./npm-node.ts";
+import { npmNodeFile } from "./executables.ts";
 
 // Node 20 garbage-collects an `AbortSignal.timeout` that only `AbortSignal.any` references. Node 24, which runs the tests,
 // doesn't.

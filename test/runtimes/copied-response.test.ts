@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { bundleApp } from "../support/bundle-app.ts";
-import { npmNodeFile } from "./npm-node.ts";
+import { npmNodeFile } from "./executables.ts";
 
 // Node 20 and 22 cancel a cloned response's body when it's garbage-collected. Node 24, which runs the tests, doesn't.
 

@@ -12,8 +12,8 @@ import { type RunningServer, serve } from "../support/http-server.ts";
 import { deployedCompatibility } from "../support/start-built-worker.ts";
 import { startWorkerd, workerdVersion } from "../support/workerd.ts";
 import type { App } from "./app.ts";
+import { bunFile, denoFile, npmNodeFile } from "./executables.ts";
 import type { RunByName } from "./hosts/global.ts";
-import { npmNodeFile } from "./npm-node.ts";
 import { upstash } from "./scenarios/acquire.ts";
 import { AWAIT_USING, scenarios } from "./scenarios/index.ts";
 import type { Report, ScenarioConfig } from "./scenarios/scenario.ts";
@@ -106,17 +106,10 @@ export const currentNode: Runtime = {
     runProgram([process.execPath, context.app.program, JSON.stringify(context.setting)], context),
 };
 
-/** Locates the real executable so it can be killed. The `.bin` wrapper would spawn it as a child process. */
-const binaryPath = (path: string): string =>
-  fileURLToPath(new URL(`./node_modules/${path}`, import.meta.url));
-
 const requiresFile = (file: string) => () => (existsSync(file) ? undefined : `npm has not brought ${file}`);
 
 /** Scenarios whose clients read environment variables. Holdfast itself needs only network access. */
 const ENV_SCENARIOS = [upstash, ...tcpScenarios].map(({ name }) => name);
-
-export const denoFile = binaryPath("deno/deno");
-export const bunFile = binaryPath("bun/bin/bun.exe");
 
 export const deno: Runtime = {
   name: "Deno",

@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { bundleApp } from "../support/bundle-app.ts";
 import { deployedCompatibility } from "../support/start-built-worker.ts";
 import { startWorkerd } from "../support/workerd.ts";
-import { bunFile, denoFile } from "./matrix.ts";
+import { bunFile, denoFile } from "./executables.ts";
 
 /** Serves the Hono app that's the default export of `app`, and returns the server's URL. */
 type StartServer = (stack: AsyncDisposableStack, app: URL) => Promise<string>;

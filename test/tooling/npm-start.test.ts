@@ -4,7 +4,7 @@ import { createServer } from "node:net";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
-import { npmNodeFile } from "../runtimes/npm-node.ts";
+import { npmNodeFile } from "../runtimes/executables.ts";
 import { descendants, isListening } from "../support/list-processes.ts";
 import { envWithNode, freshClone, startRun } from "./start-run.ts";
 

@@ -1,0 +1,13 @@
+import { fileURLToPath } from "node:url";
+
+/** Locates the real executable so it can be killed. The `.bin` wrapper would spawn it as a child process. */
+const binaryPath = (path: string): string =>
+  fileURLToPath(new URL(`./node_modules/${path}`, import.meta.url));
+
+export const denoFile: string = binaryPath("deno/deno");
+export const bunFile: string = binaryPath("bun/bin/bun.exe");
+
+/** Path to the Node 20 or 22 executable, which npm installs on common platforms. */
+export function npmNodeFile(major: number): string {
+  return binaryPath(`node-${major}-${process.platform}-${process.arch}/bin/node`);
+}
