@@ -80,6 +80,7 @@ export function configFor(folder: string): ViteUserConfig {
       // No test imports Lua files, so watch mode and `--changed` would otherwise miss the affected tests.
       forceRerunTriggers: [...configDefaults.forceRerunTriggers, "**/*.lua"],
       sequence: { sequencer: SlowFilesFirstSequencer },
+      reporters: ["./test/support/quiet-reporter.ts"],
       projects: projects.map((project) =>
         mergeConfig(project, { root: ROOT, test: { exclude: elsewhere.map((other) => `${other}/**`) } }),
       ),

@@ -1,18 +1,5 @@
-import { spawnSync } from "node:child_process";
-import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
-
-const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
-
-function runSample(name: string) {
-  const vitest = path("../../node_modules/vitest/vitest.mjs");
-  const config = path("../support/samples/vitest.config.ts");
-  const { status, stdout, stderr } = spawnSync(process.execPath, [vitest, "run", "-c", config, "-t", name], {
-    encoding: "utf8",
-    env: { PATH: process.env.PATH, NO_COLOR: "1" },
-  });
-  return { status, output: stdout + stderr };
-}
+import { runSample } from "./run-sample.ts";
 
 describe("an unhandled error in a test", () => {
   it("is logged without failing the run if it comes from a failed attempt that was retried", () => {

@@ -4,6 +4,7 @@ import { join, relative } from "node:path";
 import { createVitest, type TestModule } from "vitest/node";
 import { writeScripts } from "../../../scripts/lua/generate-script-modules.ts";
 import { isCommitInClone } from "../../support/build-releases.ts";
+import QuietReporter from "../../support/quiet-reporter.ts";
 import { BASELINE, RELEASE_COMMITS, type ReleaseName } from "../commits.ts";
 import { KNOWN_FAILURES, type KnownFailure } from "./known-failures.ts";
 import { checkOutTests } from "./release-tests.ts";
@@ -30,7 +31,7 @@ writeScripts();
 const vitest = await createVitest("test", {
   watch: false,
   project: ["quick", "apps"],
-  reporters: ["default"],
+  reporters: [new QuietReporter()],
 });
 await vitest.standalone();
 const found = await vitest.globTestSpecifications(paths);

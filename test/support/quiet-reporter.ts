@@ -1,0 +1,52 @@
+import type { UserConsoleLog } from "vitest";
+import {
+  DefaultReporter,
+  type TestCase,
+  type TestModule,
+  type TestModuleState,
+  type TestSpecification,
+} from "vitest/node";
+
+/** How many progress lines a run prints when the output isn't a terminal. A terminal shows live totals instead. */
+const PROGRESS_LINES = 10;
+
+/** Prints progress, failed tests with their logs, notices about tests that can't run, and a summary. */
+export default class QuietReporter extends DefaultReporter {
+  readonly #notices = new Set<string>();
+  #totalFiles = 0;
+  #finishedFiles = 0;
+
+  constructor() {
+    super({ silent: "passed-only" });
+  }
+
+  override onTestRunStart(files: readonly TestSpecification[]): void {
+    this.#totalFiles = files.length;
+    this.#finishedFiles = 0;
+    super.onTestRunStart(files);
+  }
+
+  override onTestModuleEnd(file: TestModule): void {
+    super.onTestModuleEnd(file);
+    this.#finishedFiles += 1;
+    if (!this.isTTY && this.#finishedFiles % Math.ceil(this.#totalFiles / PROGRESS_LINES) === 0)
+      this.log(` ${this.#finishedFiles} of ${this.#totalFiles} files finished`);
+  }
+
+  override onUserConsoleLog(log: UserConsoleLog, state?: Parameters<DefaultReporter["shouldLog"]>[1]): void {
+    // Without these notices, a missing server or runtime would look like a pass.
+    for (const [notice] of log.content.matchAll(/^NOT RUN: .*/gm)) {
+      if (!this.#notices.has(notice)) this.log(notice);
+      this.#notices.add(notice);
+    }
+    super.onUserConsoleLog(log, state);
+  }
+
+  protected override printTestModule(file: TestModule): void {
+    if (file.state() === "failed") super.printTestModule(file);
+  }
+
+  protected override printTestCase(fileState: TestModuleState, test: TestCase): void {
+    if (test.result().state === "failed") super.printTestCase(fileState, test);
+  }
+}

@@ -1,0 +1,26 @@
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { runSample } from "./run-sample.ts";
+
+const REPORTER = join(import.meta.dirname, "../support/quiet-reporter.ts");
+const run = (title: string) => runSample(title, `--reporter=${REPORTER}`);
+
+it("a passing run prints progress and a summary, but no test titles or logs", () => {
+  const { status, output } = run("a passing sample");
+  expect(status, output).toBe(0);
+  expect(output).toContain("1 of 2 files finished");
+  expect(output).toMatch(/Tests +1 passed/);
+  expect(output).not.toContain("passing sample");
+});
+
+it("a passing run still prints NOT RUN notices", () => {
+  expect(run("a passing sample").output).toContain("NOT RUN: a sample that needs a server");
+});
+
+it("a failing run prints the error and logs of only the failed test", () => {
+  const { status, output } = run("a (passing|failing) sample");
+  expect(status).toBe(1);
+  expect(output).toContain("expected 1 to be 2");
+  expect(output).toContain("log from the failing sample");
+  expect(output).not.toContain("log from the passing sample\n");
+});

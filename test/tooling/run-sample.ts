@@ -1,0 +1,16 @@
+import { spawnSync } from "node:child_process";
+import { fileURLToPath } from "node:url";
+
+const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
+
+/** Runs the tests in `test/support/samples` whose titles match, in a separate Vitest process. */
+export function runSample(title: string, ...flags: string[]): { status: number | null; output: string } {
+  const vitest = path("../../node_modules/vitest/vitest.mjs");
+  const config = path("../support/samples/vitest.config.ts");
+  const args = [vitest, "run", "-c", config, "-t", title, ...flags];
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, {
+    encoding: "utf8",
+    env: { PATH: process.env.PATH, NO_COLOR: "1" },
+  });
+  return { status, output: stdout + stderr };
+}
