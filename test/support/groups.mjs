@@ -114,7 +114,7 @@ export const GROUPS = {
   /** Builds the documentation site and tests it in Chromium. */
   site: { folders: ["test/docs/site"], programs: ["chromium"] },
   /** Compares the packed package with each release: names, types, flags, routes, and documentation examples. */
-  compatibility: { folders: ["test/releases/api"], builds: [WORKER] },
+  compatibility: { folders: ["test/releases/api", "test/releases/baseline"], builds: [WORKER] },
   /** The built package in every runtime. */
   runtimes: { folders: ["test/runtimes"], programs: ["redis-server", "chromium"], builds: [WORKER] },
   /** The package as users install it, from the registry and in typical projects. */

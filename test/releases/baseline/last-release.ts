@@ -8,12 +8,15 @@ import QuietReporter from "../../support/quiet-reporter.ts";
 import { BASELINE, RELEASE_COMMITS, type ReleaseName } from "../commits.ts";
 import { KNOWN_FAILURES, type KnownFailure } from "./known-failures.ts";
 import { checkOutTests } from "./release-tests.ts";
+import { unchangedSince } from "./unchanged.ts";
 
 // `npm test -- versions last-release [RELEASE [PATH…]]` runs the last release's tests of public behavior against the
 // current code. This catches changes that pass every other group because they also rewrote a test's expectations.
 
-/** Well below any release's test count. A lower count means tests were skipped or not found. */
-const MIN_PASSED = 1000;
+const ROOT = join(import.meta.dirname, "../../..");
+
+/** Well below any release's number of test files. A lower count means that tests weren't found. */
+const MIN_FILES = 100;
 
 const [release = BASELINE, ...paths] = process.argv.slice(2);
 const commit = RELEASE_COMMITS[release as ReleaseName] ?? release;
@@ -37,23 +40,32 @@ await vitest.standalone();
 const found = await vitest.globTestSpecifications(paths);
 // Skip colocated tests, which cover internals.
 const candidates = found.filter(({ moduleId }) => relative(folder, moduleId).startsWith("test/"));
-const files = candidates.filter(({ moduleId }) => whyLeftOut(moduleId) === undefined);
+const runnable = candidates.filter(({ moduleId }) => whyLeftOut(moduleId) === undefined);
+const isUnchanged = unchangedSince(commit, ROOT);
+const files = runnable.filter(({ moduleId, project }) => {
+  const testAndSetup = [moduleId, ...project.config.setupFiles].map((file) => relative(folder, file));
+  return !(isWholeCheck && isUnchanged(testAndSetup));
+});
 const { testModules, unhandledErrors } = await vitest.runTestSpecifications(files);
 await vitest.close();
 
 const passed = testModules.flatMap(({ children }) => [...children.allTests("passed")]).length;
 const failures = testModules.flatMap(failuresOf);
 const isKnown = (failure: Failure) => KNOWN_FAILURES.some((entry) => explains(entry, failure));
-const mended = KNOWN_FAILURES.filter(
+const staleEntries = KNOWN_FAILURES.filter(
   (entry) => isWholeCheck && !failures.some((one) => explains(entry, one)),
 );
 const problems = [
   ...failures.filter((one) => !isKnown(one)).map(({ test, error }) => `fails today: ${test}\n  ${error}`),
   ...unhandledErrors.map((error) => `unhandled error: ${(error as Error).message}`),
-  ...mended.map(([test]) => `no longer fails with its error, so remove it from known-failures.ts: ${test}`),
-  ...(passed < (paths.length === 0 ? MIN_PASSED : 1) ? [`only ${passed} tests have passed`] : []),
+  ...staleEntries.map(
+    ([test]) => `no longer fails with its error, so remove it from known-failures.ts: ${test}`,
+  ),
+  ...(runnable.length < (paths.length === 0 ? MIN_FILES : 1) ? [`found only ${runnable.length} files`] : []),
+  ...(files.length > 0 && passed === 0 ? ["no test passed"] : []),
 ];
 printLeftOut();
+console.log(`\n${runnable.length - files.length} files are unchanged, so other groups run them.`);
 console.log(
   `\nThe tests of ${commit}: ${passed} passed in ${files.length} files, ${failures.filter(isKnown).length} failed for a ` +
     `known reason, ${problems.length} problems.\n${problems.join("\n")}`,
