@@ -7,6 +7,10 @@ on:
         description: A test in real time fails at its first failure.
         type: boolean
         default: false
+      all-installs:
+        description: Install from Git with every package manager, not only npm.
+        type: boolean
+        default: false
       property-seed:
         description: The seed of the property tests.
         type: string
@@ -49,4 +53,5 @@ jobs:
         env:
           GROUP: ${{ matrix.group }}
           HOLDFAST_NO_SECOND_TRY: ${{ inputs.no-second-try || '' }}
+          HOLDFAST_ALL_INSTALLS: ${{ inputs.all-installs || '' }}
           HOLDFAST_PROPERTY_SEED: ${{ inputs.property-seed }}

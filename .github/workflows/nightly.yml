@@ -1,5 +1,6 @@
 # Runs checks that are too slow for a merge or must not block one: all mutants, new seeds, real-time tests without
-# retries, and the audit of bundled libraries. A failing test prints the seed that reproduces it.
+# retries, Git installs with every package manager, and the audit of bundled libraries.
+# A failing test prints the seed that reproduces it.
 name: nightly
 on:
   schedule:
@@ -12,6 +13,7 @@ jobs:
     uses: ./.github/workflows/groups.yml
     with:
       no-second-try: true
+      all-installs: true
       property-seed: ${{ github.run_number }}
   audit:
     runs-on: ubuntu-latest

@@ -10,6 +10,8 @@ permissions:
 jobs:
   groups:
     uses: ./.github/workflows/groups.yml
+    with:
+      all-installs: true
   publish:
     needs: groups
     permissions:

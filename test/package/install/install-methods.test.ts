@@ -4,12 +4,12 @@ import { lockProgram, serveProgram, usePackage } from "./consumer-projects.ts";
 
 // Each installation method in docs/start/install.md.
 
-const { staging: shelf, file, newProject } = usePackage();
-const repository = () => `${shelf().folder}/repository`;
+const { staging, file, newProject } = usePackage();
+const repository = () => `${staging().folder}/repository`;
 beforeAll(async () => {
   // A repository with the current commit as its only branch.
-  await shelf().run("git", "clone", "--quiet", "--no-local", process.cwd(), "repository");
-  await shelf().run("git", "-C", "repository", "checkout", "--quiet", "-B", "main");
+  await staging().run("git", "clone", "--quiet", "--no-local", process.cwd(), "repository");
+  await staging().run("git", "-C", "repository", "checkout", "--quiet", "-B", "main");
 });
 
 /** The README's install command, pointed at the test's clone. */
@@ -20,9 +20,20 @@ const asInReadme = () =>
   );
 const WITH_OUR_NODE = ["env", `PATH=${process.env.PATH}`] as const;
 const fromGit = () => `git+file://${repository()}`;
-it.each<[string, () => [string, ...string[]]]>([
+
+type InstallMethod = [name: string, command: () => [string, ...string[]]];
+
+const ON_EVERY_MERGE: InstallMethod[] = [
   ["npm from a clone, using the README's command", () => ["sh", "-c", asInReadme()]],
   ["npm from Git", () => ["npm", "install", fromGit()]],
+  ["pnpm 12 from a tarball", () => ["npx", "--yes", "pnpm@12.21.0", "add", file()]],
+  [
+    "Yarn 4 from a tarball",
+    () => ["npx", "--yes", "@yarnpkg/cli-dist@4.18.1", "add", `holdfast@file:${file()}`],
+  ],
+];
+/** Each of these repeats the build that npm's Git install tests, so only the `nightly` and `release` workflows run them. */
+const OTHER_GIT_INSTALLS: InstallMethod[] = [
   // npm 12 needs a newer Node than the machine may have.
   [
     "npm 12 from Git",
@@ -31,12 +42,10 @@ it.each<[string, () => [string, ...string[]]]>([
   ["pnpm 10 from Git", () => ["npx", "--yes", "pnpm@10.20.0", "add", "--allow-build=holdfast", fromGit()]],
   ["Yarn 1 from Git", () => ["npx", "--yes", "yarn@1.22.22", "add", fromGit()]],
   ["Bun from Git", () => ["npx", "--yes", "bun@1.4.5", "add", "--trust", fromGit()]],
-  ["pnpm 12 from a tarball", () => ["npx", "--yes", "pnpm@12.21.0", "add", file()]],
-  [
-    "Yarn 4 from a tarball",
-    () => ["npx", "--yes", "@yarnpkg/cli-dist@4.18.1", "add", `holdfast@file:${file()}`],
-  ],
-])("the library, CLI, and lock service work when installed with %s", async (_, install) => {
+];
+const METHODS = [...ON_EVERY_MERGE, ...(process.env.HOLDFAST_ALL_INSTALLS ? OTHER_GIT_INSTALLS : [])];
+
+it.each(METHODS)("the library, CLI, and lock service work when installed with %s", async (_, install) => {
   await using project = await newProject();
   await project.write({
     "package.json": { private: true },
