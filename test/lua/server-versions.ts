@@ -25,6 +25,8 @@ const TESTS = [
   "test/stores/store-contract.timed.test.ts",
   "test/core/waiting/unfair-acquire.test.ts",
 ];
+/** These spend minutes waiting out simulated network failures, which the server never sees. `quick` runs them. */
+const NETWORK_ONLY = "test/core/commands/{outage,stack-traces}.test.ts";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
@@ -52,7 +54,16 @@ process.exitCode = failureCount === 0 ? 0 : 1;
 async function runTestsOnServer(name: string, folder: string): Promise<boolean> {
   // Tests look for `redis-server` on the PATH.
   const PATH = `${folder}${delimiter}${process.env.PATH}`;
-  const child = spawn("npx", ["vitest", "run", "--project", "timed", "-t", "\\[redis-server\\]", ...TESTS], {
+  const args = [
+    "vitest",
+    "run",
+    "--project=timed",
+    `--exclude=${NETWORK_ONLY}`,
+    "-t",
+    "\\[redis-server\\]",
+    ...TESTS,
+  ];
+  const child = spawn("npx", args, {
     cwd: ROOT,
     stdio: ["ignore", "pipe", "pipe"],
     env: { ...process.env, PATH, HOLDFAST_REDIS_SERVER: "", HOLDFAST_REAL_TIME: "1" },
