@@ -94,6 +94,19 @@ const GENERATED_TYPES = `declare module "$app/env/private" {
 declare function defineEventHandler<Result>(handler: () => Result): () => Result;
 `;
 
+const checkedImports = new Set<string>();
+
+/**
+ * Checking the libraries' declaration files takes most of a type check's time, so only the first page that imports a
+ * library on each platform does it.
+ */
+function hasNewImports(platform: string, sources: readonly string[]): boolean {
+  const before = checkedImports.size;
+  for (const [, library] of sources.join("\n").matchAll(/\b(?:from|import)[ (]"([^."][^"]*)"/g))
+    checkedImports.add(`${platform} ${library}`);
+  return checkedImports.size > before;
+}
+
 /** Creates a project with a page's snippets, files, and dependencies. */
 async function folderOf(
   snippets: readonly Block[],
@@ -102,7 +115,14 @@ async function folderOf(
 ): Promise<string> {
   const folder = await realpath(await mkdtemp(join(tmpdir(), "holdfast-snippets-")));
   const platform = Object.keys(OPTIONS).find((name) => libraries.includes(name)) ?? "@types/node";
-  const compilerOptions = OPTIONS[platform as keyof typeof OPTIONS];
+  const sources = [
+    ...files.values(),
+    ...snippets.filter(({ language }) => language === "ts").map(({ code }) => code),
+  ];
+  const compilerOptions = {
+    skipLibCheck: !hasNewImports(platform, sources),
+    ...OPTIONS[platform as keyof typeof OPTIONS],
+  };
   const linked = libraries.filter((name) => name !== CLOUDFLARE_PLUGIN);
   await installPackage(folder, [...new Set([...linked, "@types/node", "vitest"])]);
   const all = new Map([
