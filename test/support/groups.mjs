@@ -82,6 +82,7 @@ export const GROUPS = {
       "tools/simulation",
     ],
     time: "virtual",
+    maxWorkers: 3,
   },
   /** The service, dashboard, CLI, and example apps, each in its target runtime. */
   apps: {
@@ -110,6 +111,7 @@ export const GROUPS = {
     ],
     programs: ["redis-server", "chromium"],
     builds: [WORKER],
+    maxWorkers: 3,
   },
   /** Builds the documentation site and tests it in Chromium. */
   site: { folders: ["test/docs/site"], programs: ["chromium"] },
@@ -118,5 +120,5 @@ export const GROUPS = {
   /** The built package in every runtime. */
   runtimes: { folders: ["test/runtimes"], programs: ["redis-server", "chromium"], builds: [WORKER] },
   /** The package as users install it, from the registry and in typical projects. */
-  install: { folders: ["test/package/install"], builds: ["//#bundle"] },
+  install: { folders: ["test/package/install"], builds: ["//#bundle"], maxWorkers: 3 },
 };
