@@ -8,7 +8,8 @@ const UNGROUPED_TEST_GLOB = "+([^./]).test.ts";
 
 /** Returns the globs that select a group's test files. */
 export function filePatterns(groupName: string): { include: string[]; exclude: string[] } {
-  const groupNames = groupName === "quick" ? ["quick", "timed"] : [groupName];
+  const hasQuickTests = groupName === "quick" || (groupName === "timed" && process.env.HOLDFAST_REAL_TIME);
+  const groupNames = hasQuickTests ? ["quick", "timed"] : [groupName];
   const folders = groupNames.flatMap((memberGroup) => GROUPS[memberGroup]?.folders ?? []);
   const include = [
     ...folders.map((folder) => `${folder}/**/${UNGROUPED_TEST_GLOB}`),
@@ -20,7 +21,6 @@ export function filePatterns(groupName: string): { include: string[]; exclude: s
   ];
 
   if (groupName !== "timed") return { include, exclude: [...exclude, PROCESS_TESTS_GLOB] };
-  if (process.env.HOLDFAST_REAL_TIME) return { include: ["test/**/*.test.ts"], exclude };
   return { include: [...include, PROCESS_TESTS_GLOB], exclude };
 }
 
