@@ -16,8 +16,13 @@ export function markdownTable(head: readonly string[], body: readonly (readonly 
  */
 export function withResults(page: string, results: Readonly<Record<string, string>>): string {
   return page.replace(/(<!-- bench: ([\w-]+) -->\n)[\s\S]*?(<!-- \/bench -->)/g, (match, begin, name, end) =>
-    Object.hasOwn(results, name) ? `${begin}\n${results[name]}\n\n${end}` : match,
+    Object.hasOwn(results, name) ? `${begin}\n${withoutPadding(results[name] ?? "")}\n\n${end}` : match,
   );
+}
+
+/** Alignment helps in a terminal, but pages are rendered, and they count toward the package's size. */
+function withoutPadding(markdown: string): string {
+  return markdown.replace(/^\|.*/gm, (row) => row.replace(/ {2,}/g, " ").replace(/-{4,}/g, "---"));
 }
 
 /** Returns a document's code blocks in `language` so tests can run them. Throws if there are none. */
