@@ -1,5 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
+import { globSync } from "node:fs";
 import { delimiter } from "node:path";
 import { fileURLToPath } from "node:url";
 import { findCondaInstaller, installFromConda } from "../../scripts/installers/redis-from-conda.ts";
@@ -14,9 +15,13 @@ const SERVERS = {
   // Valkey also installs a link named redis-server.
   "Valkey 9.1": "valkey-server=9.1.0",
 };
+const ROOT = fileURLToPath(new URL("../..", import.meta.url));
+
+/** These spend minutes waiting out simulated network failures, and run no script that the other files don't. */
+const NETWORK_FAILURE_TESTS = ["**/outage-errors.test.ts", "**/stack-traces.test.ts"];
 /** Every script runs in at least one of these. */
 const TESTS = [
-  "test/core/commands",
+  ...globSync("test/core/commands/**/*.test.ts", { cwd: ROOT, exclude: NETWORK_FAILURE_TESTS }),
   "test/once/once.test.ts",
   "test/core/fenced-writes/guard.timed.test.ts",
   "test/core/latch/count-down.test.ts",
@@ -25,10 +30,6 @@ const TESTS = [
   "test/stores/store-contract.timed.test.ts",
   "test/core/waiting/unfair-acquire.test.ts",
 ];
-/** These spend minutes waiting out simulated network failures, which the server never sees. `quick` runs them. */
-const NETWORK_ONLY = "test/core/commands/{outage,stack-traces}.test.ts";
-
-const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 
 /** The conventional exit code for a test that can't run. `.ci/run` reports it as skipped in its summary. */
 const SKIPPED_EXIT_CODE = 77;
@@ -54,15 +55,7 @@ process.exitCode = failureCount === 0 ? 0 : 1;
 async function runTestsOnServer(name: string, folder: string): Promise<boolean> {
   // Tests look for `redis-server` on the PATH.
   const PATH = `${folder}${delimiter}${process.env.PATH}`;
-  const args = [
-    "vitest",
-    "run",
-    "--project=timed",
-    `--exclude=${NETWORK_ONLY}`,
-    "-t",
-    "\\[redis-server\\]",
-    ...TESTS,
-  ];
+  const args = ["vitest", "run", "--project=timed", "-t", "\\[redis-server\\]", ...TESTS];
   const child = spawn("npx", args, {
     cwd: ROOT,
     stdio: ["ignore", "pipe", "pipe"],
