@@ -8,6 +8,7 @@ import { unchangedSince } from "./unchanged.ts";
 const FILES = {
   "test/lock.test.ts": 'import "./support/fixture.ts"; import "../packages/lock.ts";',
   "test/page.test.ts": 'import "node:fs";',
+  "test/example.test.ts": "await import(EXAMPLE);",
   "test/support/fixture.ts": 'import "./clock.ts";',
   "test/support/clock.ts": "",
   "packages/lock.ts": "",
@@ -49,6 +50,9 @@ it("the last-release check runs a test that has been deleted", () => {
   expect(unchangedSince("HEAD", root)(["test/lock.test.ts"])).toBe(false);
 });
 
-it("the last-release check runs an unchanged test that can read other files", () => {
-  expect(unchangedSince("HEAD", createRepository())(["test/page.test.ts"])).toBe(false);
+it.each([
+  ["reads files", "test/page.test.ts"],
+  ["imports a computed path", "test/example.test.ts"],
+])("the last-release check runs an unchanged test if it %s", (_, file) => {
+  expect(unchangedSince("HEAD", createRepository())([file])).toBe(false);
 });

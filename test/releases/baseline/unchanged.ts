@@ -5,6 +5,8 @@ import { findImports } from "../../../scripts/boundaries/find-imports.ts";
 
 /** A module that imports one of these may depend on files that its imports don't show, such as a page of the manual. */
 const READS_FILES = /^node:(?:fs|child_process|worker_threads)/;
+/** An import whose path is computed can load any file, such as an example app. */
+const COMPUTED_IMPORT = /\bimport\((?!"[^"]*"\))/;
 
 /**
  * Returns a function that checks whether some test files, and every helper they import, are the same in the repository
@@ -19,7 +21,9 @@ export function unchangedSince(commit: string, root: string): (files: readonly s
     for (const file of reached) {
       if (changed.has(file) || !existsSync(join(root, file))) return false;
       if (!/\.[mc]?[jt]sx?$/.test(file)) continue;
-      for (const specifier of findImports(file, readFileSync(join(root, file), "utf8"))) {
+      const code = readFileSync(join(root, file), "utf8");
+      if (COMPUTED_IMPORT.test(code)) return false;
+      for (const specifier of findImports(file, code)) {
         if (READS_FILES.test(specifier)) return false;
         const imported = relative(root, join(root, dirname(file), specifier));
         if (specifier.startsWith(".") && !imported.startsWith("packages/")) reached.add(imported);
