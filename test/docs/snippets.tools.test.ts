@@ -120,7 +120,8 @@ async function folderOf(
     ...snippets.filter(({ language }) => language === "ts").map(({ code }) => code),
   ];
   const compilerOptions = {
-    skipLibCheck: !hasNewImports(platform, sources),
+    skipLibCheck:
+      !hasNewImports(platform, sources) && ![...files.keys()].some((path) => path.endsWith(".d.ts")),
     ...OPTIONS[platform as keyof typeof OPTIONS],
   };
   const linked = libraries.filter((name) => name !== CLOUDFLARE_PLUGIN);
