@@ -32,7 +32,9 @@ const ON_EVERY_MERGE: InstallMethod[] = [
     () => ["npx", "--yes", "@yarnpkg/cli-dist@4.18.1", "add", `holdfast@file:${file()}`],
   ],
 ];
-/** Each of these repeats the build that npm's Git install tests, so only the `nightly` and `release` workflows run them. */
+/**
+ * Each of these repeats the build that npm's Git install tests, so only the `nightly` and `release` workflows run them.
+ */
 const OTHER_GIT_INSTALLS: InstallMethod[] = [
   // npm 12 needs a newer Node than the machine may have.
   [
