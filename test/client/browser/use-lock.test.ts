@@ -4,7 +4,7 @@ import { freezeTab, visibilityOf } from "../../support/puppeteer-browsers.ts";
 import type { RenewalPage } from "./pages/renewal.ts";
 import { setupRenewalFixture, WAIT_OPTIONS } from "./renewal-fixture.ts";
 
-declare const lab: RenewalPage;
+declare const renewalPage: RenewalPage;
 
 describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout: 90_000 }, () => {
   const scene = setupRenewalFixture();
@@ -12,7 +12,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
   async function holding(options: { idleMs?: number } = {}) {
     const name = scene.service.name();
     const page = await scene.open();
-    await page.evaluate((name, options) => lab.render(name, options), name, options);
+    await page.evaluate((name, options) => renewalPage.render(name, options), name, options);
     await scene.waitForStatus(page, "held");
     return { page, name };
   }
@@ -22,24 +22,27 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
   it("becomes idle immediately when lease.release() is called directly", async () => {
     const { page } = await holding();
     const shown = await page.evaluate(async () => {
-      if (lab.lock?.status === "held") void lab.lock.lease.release();
+      if (renewalPage.lock?.status === "held") void renewalPage.lock.lease.release();
       await null;
-      return lab.shown();
+      return renewalPage.shown();
     });
     expect(shown).toBe("idle");
   });
 
   it("reports the lock as lost after maxHoldMs, even if that is shorter than the default ttlMs", async () => {
     const page = await scene.open();
-    await page.evaluate((name) => lab.render(name, { renew: { maxHoldMs: 3000 } }), scene.service.name());
+    await page.evaluate(
+      (name) => renewalPage.render(name, { renew: { maxHoldMs: 3000 } }),
+      scene.service.name(),
+    );
     await scene.waitForStatus(page, "lost");
   });
 
   it("does not report its old lease as held when a hidden <Activity> becomes visible again", async () => {
     const { page, name } = await holding();
-    await page.evaluate((name) => lab.render(name, {}, "hidden"), name);
+    await page.evaluate((name) => renewalPage.render(name, {}, "hidden"), name);
     const next = await takeNext(name);
-    expect(await page.evaluate((name) => lab.render(name), name)).toBe("waiting");
+    expect(await page.evaluate((name) => renewalPage.render(name), name)).toBe("waiting");
     await next.release();
     await scene.waitForStatus(page, "held");
   });
@@ -47,15 +50,15 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
   it("does not report its old lease as held when the lock name changes and then changes back", async () => {
     const { page, name } = await holding();
     await takeNext(`${name}-other`);
-    await page.evaluate((name) => lab.render(`${name}-other`), name);
+    await page.evaluate((name) => renewalPage.render(`${name}-other`), name);
     await takeNext(name);
-    expect(await page.evaluate((name) => lab.render(name), name)).toBe("waiting");
+    expect(await page.evaluate((name) => renewalPage.render(name), name)).toBe("waiting");
   });
 
   it("reports offline if mounted without a network, and acquires the lock when back online", async () => {
     const page = await scene.open();
     await page.setOfflineMode(true);
-    await page.evaluate((name) => lab.render(name), scene.service.name());
+    await page.evaluate((name) => renewalPage.render(name), scene.service.name());
     await scene.waitForStatus(page, "offline");
     await page.setOfflineMode(false);
     await scene.waitForStatus(page, "held");
@@ -64,7 +67,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
   it("fails if the network does not come back within waitMs", async () => {
     const page = await scene.open();
     await page.setOfflineMode(true);
-    await page.evaluate((name) => lab.render(name, { waitMs: 2000 }), scene.service.name());
+    await page.evaluate((name) => renewalPage.render(name, { waitMs: 2000 }), scene.service.name());
     await scene.waitForStatus(page, "failed");
   });
 
@@ -72,9 +75,9 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
     const name = scene.service.name();
     const other = await takeNext(name);
     const page = await scene.open();
-    await page.evaluate((name) => lab.render(name), name);
+    await page.evaluate((name) => renewalPage.render(name), name);
     await scene.waitForLock(name, { waiting: 1 });
-    await expect(page.evaluate(() => lab.lock?.takeOver())).rejects.toThrow("locks:take-over");
+    await expect(page.evaluate(() => renewalPage.lock?.takeOver())).rejects.toThrow("locks:take-over");
     await other.release();
     await scene.waitForStatus(page, "held");
   });
@@ -83,9 +86,9 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
     const name = scene.service.name();
     const first = await takeNext(name);
     const page = await scene.open();
-    await page.evaluate((name) => lab.render(name, { ttlMs: 3000 }), name);
+    await page.evaluate((name) => renewalPage.render(name, { ttlMs: 3000 }), name);
     await vi.waitFor(
-      async () => expect(await page.evaluate(() => lab.lock?.holder)).toBeDefined(),
+      async () => expect(await page.evaluate(() => renewalPage.lock?.holder)).toBeDefined(),
       WAIT_OPTIONS,
     );
     await scene.open();
@@ -94,15 +97,15 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
     await takeNext(name);
     await resume();
     await scene.waitForLock(name, { waiting: 1 });
-    expect(await page.evaluate(() => [...lab.statuses])).not.toContain("held");
+    expect(await page.evaluate(() => [...renewalPage.statuses])).not.toContain("held");
   });
 
   it('saves and releases the lock after idleMs, with the reason "inactivity"', async () => {
     const { page, name } = await holding({ idleMs: 3000 });
     await scene.waitForStatus(page, "idle");
     const state = await page.evaluate(() => ({
-      saves: lab.saves,
-      reason: lab.lock?.status === "idle" && lab.lock.reason,
+      saves: renewalPage.saves,
+      reason: renewalPage.lock?.status === "idle" && renewalPage.lock.reason,
     }));
     expect(state).toEqual({ saves: [true], reason: "inactivity" });
     await scene.waitForLock(name, { held: false });
@@ -112,7 +115,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
     const { name } = await takeNext(scene.service.name());
     const [seen, forgotten] = [await scene.open({}, "window"), await scene.open({}, "window")];
     for (const page of [seen, forgotten])
-      await page.evaluate((name) => lab.render(name, { idleMs: 1000 }), name);
+      await page.evaluate((name) => renewalPage.render(name, { idleMs: 1000 }), name);
     await scene.waitForLock(name, { waiting: 2 });
     await scene.open();
     expect([await visibilityOf(seen), await visibilityOf(forgotten)]).toEqual(["visible", "hidden"]);
