@@ -74,7 +74,7 @@ export class LockWatcher {
     this.#pollIntervalMs = MIN_POLL_INTERVAL_MS;
     if (this.#names.length === 0) this.#lockStates.clear();
     else if (this.#lockStateSource.isClosed()) this.#resetStates();
-    // `#run` only rejects on abort.
+    // `#runWatchLoop` only rejects on abort.
     else this.#runWatchLoop(this.#names, this.#watchLoopController.signal).catch(() => {});
   }
 

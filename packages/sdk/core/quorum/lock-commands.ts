@@ -85,8 +85,8 @@ export interface QuorumScript extends Script {
 }
 
 /**
- * Executes commands through a store's `callStoreScript` so they're reported as events. The quorum's own
- * `callStoreScript` only calls `execute`, but a wrapper (`{ ...store, run }`) may do more.
+ * Executes commands through a store's `run` so they're reported as events. The quorum's own `run` only calls `execute`,
+ * but a wrapper (`{ ...store, run }`) may do more.
  */
 export function createCommandRunner(store: Store, namespace: string, emit: Emit) {
   const callStoreScript = scriptCaller(store, namespace, emit);

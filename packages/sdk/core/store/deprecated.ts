@@ -7,11 +7,12 @@ import { runScript, type ScriptRunnerContext } from "./script-runner.ts";
 import { findRetryReason } from "./server-error.ts";
 import type { Reply, RunOptions, Script, Subscribe } from "./store.ts";
 
+// Deprecated exports of `holdfast` and `holdfast/store`: custom store helpers that predate `createStore`.
+
 export type {
   /** @deprecated Use `SendOutcome`. */
   SendOutcome as Heard,
 } from "./command-replies.ts";
-// Deprecated exports of `holdfast` and `holdfast/store`: custom store helpers that predate `createStore`.
 export {
   /** @deprecated Use `createStore` from `holdfast/store`. */
   parseStoreTiming,

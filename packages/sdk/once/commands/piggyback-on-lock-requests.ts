@@ -60,7 +60,7 @@ export interface OnceStore extends Store {
   onceCommands(store: Store, namespace: string): OnceCommands;
 }
 
-/** The `once` commands that piggyback on acquire and release. `keyCommands` has the standalone ones. */
+/** The `once` commands that piggyback on acquire and release. `createKeyCommands` has the standalone ones. */
 export function onceCommands(store: Store, namespace: string, emit: Emit): OnceCommands {
   if ("onceCommands" in store) return (store as OnceStore).onceCommands(store, namespace);
   const piggybackRunner = createPiggybackRunner(store, namespace, emit);

@@ -29,7 +29,8 @@ export interface TaskPlan {
   readonly maxResultLength: number;
   readonly budget: RequestBudget;
   /**
-   * Aborts the call if its function hasn't started yet. Inside `runCall`, closing the client also aborts this signal.
+   * Aborts the call if its function hasn't started yet. Inside `runTaskCall`, closing the client also aborts this
+   * signal.
    */
   readonly signal: AbortSignal | undefined;
   /** The original `signal` option, which also aborts a running function. */

@@ -1,6 +1,6 @@
 import type { Script } from "../../core/index.ts";
 
-// Identifies replies whose writes must survive a failover. See `replica-ack-rules.ts` in holdfast.
+// Identifies replies whose writes must survive a failover. See `core/commands/replica-ack-rules.ts`.
 
 type ReplicaAckRule = NonNullable<Script["acknowledged"]>;
 

@@ -1,8 +1,8 @@
 import { type ErrorCode, HoldfastError } from "../../core/errors.ts";
 import { decodeTaggedJson, encodeTaggedJson } from "./type-preserving-json.ts";
 
-// The protocol between a Worker and its Durable Object. A command POSTs a `Call` and receives an `Answer`. A
-// subscription is a WebSocket that relays messages verbatim from the channel named in the URL.
+// The protocol between a Worker and its Durable Object. A command POSTs a `CommandCall` and receives an `Answer`.
+// A subscription is a WebSocket that relays messages verbatim from the channel named in the URL.
 //
 // The two sides can run different versions during a deployment, or if the Durable Object class belongs to another
 // Worker. Every request and response therefore includes its protocol version, and each side rejects versions newer than
