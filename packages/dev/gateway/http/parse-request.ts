@@ -84,7 +84,7 @@ export const readBody = (incoming: IncomingMessage, maxBytes: number): Promise<B
   });
 
 /** A name and its value, or a single word (`?NX`). */
-type QueryPair = readonly [name: string, jsonValue?: string];
+type QueryPair = readonly [name: string, value?: string];
 
 /**
  * The request's path and query. They're parsed without `URL`, which would remove empty and dot segments from the path.
@@ -101,8 +101,8 @@ export interface ParsedRequestUrl {
 const TOKEN_PARAM = "_token";
 
 const readQueryPair = (queryPart: string): QueryPair => {
-  const [[name, jsonValue] = ["", ""]] = new URLSearchParams(queryPart);
-  return queryPart.includes("=") ? [name, jsonValue] : [name];
+  const [[name, value] = ["", ""]] = new URLSearchParams(queryPart);
+  return queryPart.includes("=") ? [name, value] : [name];
 };
 
 export const parseRequestUrl = (rawUrl: string): ParsedRequestUrl => {
