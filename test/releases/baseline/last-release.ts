@@ -19,7 +19,7 @@ const ROOT = join(import.meta.dirname, "../../..");
 const MIN_FILES = 100;
 
 const [release = BASELINE, ...paths] = process.argv.slice(2);
-const commit = RELEASE_COMMITS[release as ReleaseName] ?? release;
+const commit: string = RELEASE_COMMITS[release as ReleaseName] ?? release;
 if (!isCommitInClone(commit))
   throw new Error(`commit ${commit} is not in this clone. Run \`git fetch --unshallow\`.`);
 const isWholeCheck = commit === BASELINE && paths.length === 0;
