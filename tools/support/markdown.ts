@@ -21,7 +21,7 @@ export function withResults(page: string, results: Readonly<Record<string, strin
 }
 
 /** Alignment helps in a terminal, but pages are rendered, and they count toward the package's size. */
-function withoutPadding(markdown: string): string {
+export function withoutPadding(markdown: string): string {
   return markdown.replace(/^\|.*/gm, (row) => row.replace(/ {2,}/g, " ").replace(/-{4,}/g, "---"));
 }
 

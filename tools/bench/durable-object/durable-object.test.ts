@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { afterAll, beforeAll, expect, it } from "vitest";
 import { redisServerPath } from "../../../packages/dev/testing/node/index.ts";
+import { withoutPadding } from "../../support/markdown.ts";
 import { type Bench, createMeasurements } from "../benchmark-runner.ts";
 import { type Network, startNetwork } from "../start-simulated-network.ts";
 import { measureObjectGrants, measureObjectHandover } from "./lock-handover.ts";
@@ -32,7 +33,7 @@ it("a Durable Object lock takes two requests and costs at most a quarter of Upst
     const counts = `${valueIn(scenario, "requests")} | ${valueIn(scenario, "rows written")}`;
     expect(costs).toContain(`| ${scenario} | ${counts} | $${ours.toFixed(2)} |`);
   }
-  expect(await read("maintainers/benchmarks.md")).toContain(objectCountTable(rows));
+  expect(await read("maintainers/benchmarks.md")).toContain(withoutPadding(objectCountTable(rows)));
 });
 
 it("the benchmark measures lock handover time and grants per second for Redis and a Durable Object", async () => {
