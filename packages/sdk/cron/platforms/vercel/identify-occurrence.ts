@@ -11,7 +11,7 @@ export interface VercelRun {
   readonly scheduledAt: Date | string;
 }
 
-type VercelRunOptions = Pick<
+type VercelOccurrence = Pick<
   CronRunOptions,
   "occurrence" | "schedule" | "firedBy" | "timeZone" | "skewMs" | "missedAfterMs" | "metadata"
 > & {
@@ -49,8 +49,8 @@ const AT_MOST_DAILY_PATTERN = /^(\d+) +\d+ /;
  */
 // biome-ignore lint/suspicious/noExplicitAny: TypeScript rejects `{ job, ...result }` if the result's `job` is required, and `cron.run(result)` if it's optional.
 export function fromVercel(run: VercelRun): any;
-export function fromVercel(run: { readonly headers: Headers } | VercelRun): VercelRunOptions;
-export function fromVercel(run: { readonly headers: Headers } | VercelRun): VercelRunOptions {
+export function fromVercel(run: { readonly headers: Headers } | VercelRun): VercelOccurrence;
+export function fromVercel(run: { readonly headers: Headers } | VercelRun): VercelOccurrence {
   if (!("headers" in run)) return optionsFromScheduledRun(run);
   const { headers } = run;
   const firedBy = headers.get("x-vercel-cron-schedule");
@@ -86,7 +86,7 @@ function readScheduledRun(headers: Headers): VercelRun | undefined {
   return { name, scheduledAt, executionId: headers.get("ce-id") ?? "", ...(namespace && { namespace }) };
 }
 
-function optionsFromScheduledRun({ name, namespace, executionId, scheduledAt }: VercelRun): VercelRunOptions {
+function optionsFromScheduledRun({ name, namespace, executionId, scheduledAt }: VercelRun): VercelOccurrence {
   const occurrence = new Date(scheduledAt);
   if (!name || Number.isNaN(occurrence.getTime()))
     throw invalid("fromVercel needs the request, or the name and scheduled time of a Vercel Schedules run.");
@@ -94,7 +94,7 @@ function optionsFromScheduledRun({ name, namespace, executionId, scheduledAt }: 
   return { job, occurrence, missedAfterMs: MAX_SCHEDULE_DELAY_MS, metadata: { execution: executionId } };
 }
 
-function optionsFromCronJob(firedBy: string): VercelRunOptions {
+function optionsFromCronJob(firedBy: string): VercelOccurrence {
   // Older cron jobs always run in UTC.
   const baseOptions = { schedule: firedBy, firedBy, timeZone: "UTC" };
   const [, minute] = AT_MOST_DAILY_PATTERN.exec(firedBy) ?? [];
