@@ -21,7 +21,7 @@ const HOT_PATH_PATTERN = new RegExp(
 );
 
 export const eagerCompile: Plugin = {
-  name: "compiled-at-load",
+  name: "eager-compile",
   transform(code, id) {
     if (!HOT_PATH_PATTERN.test(id.replaceAll("\\", "/"))) return null;
     return { code: rewrite(code, this.parse(code, { lang: "ts" })), map: null };
