@@ -111,7 +111,7 @@ onRealEngine("holdfast run", (fixture) => {
     expect(ended).toMatchObject({ code: 0, out: `${shell}\n` });
   });
 
-  it("forwards signals to the command, and the run counts as failed", async () => {
+  it("forwards signals to the command, and the run is recorded as failed", async () => {
     const job = fixture.name();
     const work = `trap "exit 7" TERM; echo ready; while :; do sleep 0.05; done`;
     const running = cli.start([...run(job), "--backoff", "1m", "--", "sh", "-c", work]);

@@ -62,7 +62,7 @@ onRealEngine("holdfast run with a cron schedule", (fixture) => {
     expect(await fire()).toMatchObject({ code: 0, out: "", err: "" });
   }, 60_000);
 
-  it("allows a run on GitHub Actions to be an hour late before it counts as missed", async () => {
+  it("allows a run on GitHub Actions to be an hour late before it's treated as missed", async () => {
     const job = fixture.name();
     await start(job, "0 2 * * *", "2026-11-23T02:00:01Z", { TZ: "UTC", GITHUB_ACTIONS: "true" });
     const stored = await fixture.gateway.command("HGET", `holdfast:{cron:${job}}:job`, "missed_after");
@@ -89,7 +89,7 @@ onRealEngine("holdfast run with a cron schedule", (fixture) => {
     },
   );
 
-  it("runs two manual GitHub Actions triggers in the same minute, but skips a repeated run ID", async () => {
+  it("runs two manual GitHub Actions triggers in the same minute, but skips a duplicate run ID", async () => {
     const job = fixture.name();
     const dispatch = (id: string) =>
       start(job, "", "2026-11-23T02:10:00Z", { GITHUB_ACTIONS: "true", GITHUB_RUN_ID: id });

@@ -55,7 +55,7 @@ describe("an HTTP acquire request that waited in the queue", () => {
     expect(await request(`locks/${name}/release`, { owner })).toEqual({ outcome: "released" });
   });
 
-  it("gets the full TTL on every lock if it requested several", async () => {
+  it("gets the full TTL on every lock if it requested multiple locks", async () => {
     const names = [service.name(), service.name()];
     await afterWaiting(names[1] ?? "", () => request("leases/acquire", { names, ttlMs, waitMs: 25_000 }));
     for (const name of names) await expectWholeLease(name);

@@ -110,7 +110,7 @@ describe("the lock service client under network and service failures", () => {
     await free(name);
   });
 
-  it("P4 a request that arrives after its attempt was cancelled gets no lease", async () => {
+  it("P4 a request that arrives after its attempt was canceled gets no lease", async () => {
     const name = service.name();
     const { client, network } = service.client({ retry: { retries: 0 }, timeoutMs: 200 });
     network.fail({ action: "delay-request", delayMs: 600 });

@@ -50,7 +50,7 @@ describe("isHeldBy", () => {
     expect(await isHeld(await ann.readWrite(service.name()).write.acquire())).toBe(true);
   });
 
-  it("distinguishes users by issuer, and requires the issuer option if there are several", async () => {
+  it("distinguishes users by issuer, and requires the issuer option if there are multiple issuers", async () => {
     const name = service.name();
     const server = service.client({ tenant: "shop" }).client;
     const { fence } = await clientOf("ann", { issuer: STAFF }).acquire(name);
@@ -165,7 +165,7 @@ describe("limits set by a JWT's expiry", () => {
     expect((await acquire(60_000)).status).toBe(200);
   });
 
-  it("an issuer's maxTtlMs allows leases that outlast the JWT", async () => {
+  it("an issuer's maxTtlMs allows leases that expire after the JWT", async () => {
     const client = clientOf("ann", { issuer: GUESTS, seconds: 30 });
     const lease = await client.acquire(service.name(), { ttlMs: 3_600_000 });
     expect(lease.remainingMs()).toBeGreaterThan(3_000_000);

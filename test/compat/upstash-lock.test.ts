@@ -70,7 +70,7 @@ onEveryEngine("compatibility with @upstash/lock", (f) => {
       expect(await Promise.all(waiting)).toEqual([true, true]);
     });
 
-    it("release() works after several failed acquire() calls and a successful one", async () => {
+    it("release() works after multiple failed acquire() calls and a successful one", async () => {
       const id = f.name();
       await make(id, { lease: 600 }).acquire();
       const lock = make(id);

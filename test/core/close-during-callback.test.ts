@@ -188,7 +188,7 @@ onEveryEngine("close() while a callback is running", (f) => {
       expect([await f.gateway.command("GET", name), await isHeld(name)]).toEqual([value, false]);
     });
 
-    it("releases the lock of an overdue update(), but leaves that of a request() held for adoption", async () => {
+    it("releases an overdue update()'s lock, but leaves a request()'s lock held for adoption", async () => {
       const [key, name] = [f.name(), f.name()];
       const { locks } = f.client();
       const updating = await start(update, locks, key);

@@ -115,7 +115,7 @@ describe("misuse: a wrong URL", () => {
   });
 });
 
-onEveryEngine("misuse: a server that refuses writes", (f) => {
+onEveryEngine("misuse: a server that rejects writes", (f) => {
   it("acquire rejects with refused while the server is out of memory, and succeeds afterward", async () => {
     const client = f.client();
     await f.gateway.command("CONFIG", "SET", "maxmemory-policy", "noeviction", "maxmemory", "1");

@@ -39,7 +39,7 @@ onEveryEngine("cron history", (f) => {
     expect(succeeded?.startedAt).toBeGreaterThanOrEqual(failed?.endedAt ?? Number.POSITIVE_INFINITY);
   });
 
-  it("lists jobs by prefix with their schedules, next times, and whether they are overdue", async () => {
+  it("lists jobs by prefix with their schedules, next run times, and whether they are overdue", async () => {
     const prefix = `${f.name()}-`;
     const { cron } = cronClient(f);
     const daily = { schedule: `0 ${distantPastHour()} * * *`, timeZone: "Europe/Berlin" };
@@ -77,7 +77,7 @@ onEveryEngine("cron history", (f) => {
     ]);
   });
 
-  it("calls onMissed with missed times, but doesn't apply a new schedule to times before the change", async () => {
+  it("calls onMissed with missed runs, but doesn't apply a new schedule to the period before the change", async () => {
     const job = f.name();
     const work: Promise<unknown>[] = [];
     const { cron } = cronClient(f, { waitUntil: (one) => void work.push(one) });

@@ -59,7 +59,7 @@ onEveryEngine("a cron job whose first reply is lost in a long outage", (f) => {
     expect(outcome).toMatchObject({ outcome: "ran", result: "done" });
   });
 
-  it("doesn't use up its only attempt, even if the outage prevents any cleanup", async () => {
+  it("doesn't consume its only attempt, even if the outage prevents any cleanup", async () => {
     const { cron, healthy, settle } = await connect(Number.POSITIVE_INFINITY);
     const delivery = { job: f.name(), occurrence: "today", attempts: 1 };
     await expect(cron.run(delivery, () => "done")).rejects.toMatchObject({ code: "unavailable" });

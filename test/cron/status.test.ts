@@ -101,7 +101,7 @@ onEveryEngine("the status of a job", (f) => {
     await run.outcome;
   });
 
-  it("is 'missed' if no run started when due, and missedTimes lists the missed times", async () => {
+  it("is 'missed' if no run started when due, and missedTimes lists the missed runs", async () => {
     const job = f.name();
     const { cron } = cronClient(f);
     for (const ago of [6, 5, 3]) await cron.run({ job, occurrence: hour(ago), schedule: HOURLY }, () => 1);

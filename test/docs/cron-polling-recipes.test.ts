@@ -74,7 +74,7 @@ onEveryEngine("the cron guides' polling sample", (f) => {
     expect(polls).toBe(2);
   });
 
-  it("returns 401 on Vercel without using up the minute's run if the secret is wrong or CRON_SECRET is unset", async () => {
+  it("returns 401 on Vercel without consuming the minute's run if the secret is wrong or CRON_SECRET is unset", async () => {
     expect((await request("Bearer another")).status).toBe(401);
     vi.stubEnv("CRON_SECRET", undefined);
     for (const header of ["Bearer undefined", "Bearer ", ""])

@@ -273,7 +273,7 @@ onEveryEngine("the guides' code samples", (f) => {
     expect(after[0]).toBeGreaterThan(before[0] ?? Number.NaN);
   });
 
-  it("debounce runs only the last call of each burst, even if the burst outlasts the debounce delay", async () => {
+  it("debounce runs only the last call of each burst, even if the burst lasts longer than the debounce delay", async () => {
     const [processes, name] = [[await load("debounce.ts"), await load("debounce.ts")], f.name()];
     const ran: number[] = [];
     const calls = [0, 400, 800, 1200, 1600, 5000, 5300].map(async (atMs, i) => {

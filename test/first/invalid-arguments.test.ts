@@ -51,7 +51,7 @@ it("isFirst warns once if a key contains 'undefined', without logging the key", 
   expect(warn.mock.calls.join()).not.toContain("secret");
 });
 
-it("isFirst sends each request through a memory store wrapper and stays correct if the wrapper repeats it", async () => {
+it("isFirst sends each request through a memory store wrapper and stays correct if the wrapper duplicates it", async () => {
   const inner = memoryStore();
   const run = vi.fn<Store["run"]>((...request) => inner.run(...request).then(() => inner.run(...request)));
   const options = { forMs, store: { ...inner, run } };

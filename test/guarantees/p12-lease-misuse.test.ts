@@ -3,7 +3,7 @@ import { onEveryEngine } from "../support/fixture.ts";
 import { expectUsageRejection } from "../support/invalid-argument-assertions.ts";
 
 onEveryEngine("P12 leases", (f) => {
-  it('repeated release() calls all return "released", and send no request once the lease is released', async () => {
+  it('duplicate release() calls all return "released", and send no request once the lease is released', async () => {
     const { locks, network } = f.client();
     const lease = await locks.acquire(f.name());
     network.clear();

@@ -26,7 +26,7 @@ onEveryEngine("P3 duplicate requests", (fixture) => {
     expect(await locks.forceRelease(name)).toBe(false);
   });
 
-  it("P3 a repeated acquire returns the current lease with the same fencing token and a full TTL", async () => {
+  it("P3 a duplicate acquire returns the current lease with the same fencing token and a full TTL", async () => {
     const name = fixture.name();
     const client = await fixture.warmClient();
     const lease = await client.locks.acquire(name, { ttlMs: 5000, attemptId: "attempt-of-p3" });
@@ -54,7 +54,7 @@ onEveryEngine("P3 duplicate requests", (fixture) => {
     ["expired", ({ name }) => eventually(async () => (await readState(fixture, name)).held, false)],
   ];
   it.each(ends.flatMap(([how, end]) => [0, 10].map((others) => ({ how, end, others }))))(
-    "P3 a repeated acquire gets no lease once the original is $how and $others other leases have followed",
+    "P3 a duplicate acquire gets no lease once the original is $how and $others other leases have followed",
     async ({ end, others }) => {
       const name = fixture.name();
       const client = await fixture.warmClient();
@@ -96,7 +96,7 @@ onEveryEngine("P3 duplicate requests", (fixture) => {
     },
   );
 
-  it("P3 two clients waiting with the same attemptId use one permit, which is freed only once", async () => {
+  it("P3 two clients waiting with the same attemptId use one permit, which is released only once", async () => {
     const semaphore = (name: string) => fixture.client().locks.semaphore(name, { permits: 3 });
     const name = fixture.name();
     const holder = await semaphore(name).acquire({ weight: 3 });
@@ -112,7 +112,7 @@ onEveryEngine("P3 duplicate requests", (fixture) => {
     expect(await semaphore(name).tryAcquire({ weight: 3 })).not.toBeNull();
   });
 
-  it.each(["release", "forceRelease"])("P3 a repeated %s does not end a later lease", async (how) => {
+  it.each(["release", "forceRelease"])("P3 a duplicate %s does not end a later lease", async (how) => {
     const name = fixture.name();
     const client = await fixture.warmClient();
     const lease = await client.locks.acquire(name);
@@ -124,7 +124,7 @@ onEveryEngine("P3 duplicate requests", (fixture) => {
     expect(await recordExpiresAt(fixture, name)).toBeCloseTo(endsAt, -1);
   });
 
-  it("P3 a repeated extend adds no time, and never shortens the lease", async () => {
+  it("P3 a duplicate extend adds no time, and never shortens the lease", async () => {
     const name = fixture.name();
     const client = await fixture.warmClient();
     const lease = await client.locks.acquire(name, { ttlMs: 1000 });

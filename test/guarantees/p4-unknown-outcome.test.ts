@@ -45,7 +45,7 @@ onEveryEngine("P4 acquire requests with an unknown outcome", (fixture) => {
     },
   );
 
-  it("P4 with maxRequests: 2, acquire uses its second request to cancel an unanswered first one", async () => {
+  it("P4 with maxRequests: 2, acquire uses its second request to cancel a first one that got no response", async () => {
     const name = fixture.name();
     const { locks, network } = await fixture.warmClient({ timeoutMs: 200 });
     fixture.gateway.faults.inject({ action: "hang", afterExecuting: true, when: matchesLock(name) });

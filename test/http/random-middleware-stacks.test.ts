@@ -242,7 +242,7 @@ onEveryEngine("idempotency() and lockRoute() in randomly generated Hono apps", (
     return idempotency({ store: store(), scope, ...limits }) as MiddlewareHandler;
   }
 
-  it("the handler runs at most once per key, not counting runs whose response says that no work was done", {
+  it("the handler runs at most once per key, not counting runs whose response indicates that no work was done", {
     timeout: TEST_LIMIT_MS,
   }, async () => {
     let repeated = 0;

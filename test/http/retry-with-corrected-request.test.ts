@@ -46,7 +46,7 @@ onEveryEngine("idempotent() when a changed request reuses a key", (fixture) => {
     },
   );
 
-  it("returns 422 key-reused if the handler threw a Next.js 307 redirect, which counts as completed work", async () => {
+  it("returns 422 key-reused if the handler threw a Next.js 307 redirect, which is treated as completed work", async () => {
     const { send, runs } = route(() => {
       throw Object.assign(new Error("NEXT_REDIRECT"), { digest: "NEXT_REDIRECT;replace;/thanks;307;" });
     });
@@ -54,7 +54,7 @@ onEveryEngine("idempotent() when a changed request reuses a key", (fixture) => {
     expect([await summarizeError(await send("right")), runs]).toEqual(["422 key-reused", ["wrong"]]);
   });
 
-  it("runs only one of several concurrent corrected requests", async () => {
+  it("runs only one of six concurrent corrected requests", async () => {
     const { send, runs } = route(withStatus(400));
     await send("wrong");
     const answers = await Promise.all(Array.from({ length: 6 }, () => send("right")));

@@ -22,7 +22,7 @@ inBothRequestModes("the stored state of a once() key", (connect, f) => {
     expect(await once.peek(key)).toEqual({ state: "free" });
   });
 
-  it("is reported by peek() as interrupted after the lease ends, and includes a thrown redirect as data", async () => {
+  it("is reported by peek() as interrupted after the lease is released, and includes a thrown redirect as data", async () => {
     const [key, once] = [f.name(), connect()];
     const redirect = new Response(null, { status: 303, headers: { location: "/done" } });
     const call = once(key, async ({ lease }) => {

@@ -26,7 +26,7 @@ onRealEngine("the database cost of once()", (f) => {
   }
 
   it.each([{}, { keepForMs: 60_000, fingerprint: "a" }])(
-    "is 2 requests and 12 billed commands for the first call, and 1 and 3 for a repeat (%j)",
+    "is 2 requests and 12 billed commands for the first call, and 1 and 3 for a duplicate (%j)",
     async (options) => {
       const key = f.name();
       const { once } = await warmClient(f);
@@ -36,7 +36,7 @@ onRealEngine("the database cost of once()", (f) => {
     },
   );
 
-  it("is 5 requests for the first call and 1 for a repeat with a separate locks client", async () => {
+  it("is 5 requests for the first call and 1 for a duplicate with a separate locks client", async () => {
     const key = f.name();
     const { once } = cronClient(f, { locks: f.client().locks });
     await once(f.name(), () => "loads the scripts");

@@ -48,7 +48,7 @@ onEveryEngine("once() results", (f) => {
     ["a URL", { at: new URL("https://example.com/a") }],
     ["text that looks like a Date", "1970-01-01T00:00:00.000Z"],
     ["a field called __proto__", Object.fromEntries([["__proto__", { at: new Date(0) }]])],
-  ])("are equal for the first call and a repeated call: %s", async (_, result) => {
+  ])("are equal for the first call and a duplicate call: %s", async (_, result) => {
     const results = (await twice(() => result)).map((outcome) => "result" in outcome && outcome.result);
     expect(results).toEqual([result, result]);
   });
@@ -109,7 +109,7 @@ onEveryEngine("once() results", (f) => {
     const nextError = (digest: string) => Object.assign(new Error(digest), { digest });
 
     it.each(["NEXT_REDIRECT;push;/orders/1;307;", "NEXT_HTTP_ERROR_FALLBACK;404"])(
-      "the Next.js error %s counts as success, and a repeated call rethrows it",
+      "the Next.js error %s is treated as success, and a duplicate call rethrows it",
       async (digest) => {
         expect(await twice(throwing(nextError(digest)))).toMatchObject([
           { thrown: { digest } },
@@ -118,7 +118,7 @@ onEveryEngine("once() results", (f) => {
       },
     );
 
-    it("a React Router redirect counts as success, and a repeated call gets Location but not Set-Cookie", async () => {
+    it("a React Router redirect is treated as success, and a duplicate call gets Location but not Set-Cookie", async () => {
       const headers = { location: "/orders/1", "set-cookie": "session=secret" };
       const [, again] = await twice(throwing(new Response(null, { status: 302, headers })));
       const { thrown } = again as { thrown: Response };
@@ -128,13 +128,13 @@ onEveryEngine("once() results", (f) => {
     it.each([
       ["redirectDocument()", "x-remix-reload-document"],
       ["replace()", "x-remix-replace"],
-    ])("a repeated call keeps the navigation header of React Router's %s", async (_, header) => {
+    ])("a duplicate call keeps the navigation header of React Router's %s", async (_, header) => {
       const headers = { location: "/orders/1", [header]: "true" };
       const [, again] = await twice(throwing(new Response(null, { status: 302, headers })));
       expect(Object.fromEntries((again as { thrown: Response }).thrown.headers)).toEqual(headers);
     });
 
-    it("a SvelteKit redirect counts as success, and the rethrow option recreates it for a repeated call", async () => {
+    it("a SvelteKit redirect is treated as success, and the rethrow option recreates it for a duplicate call", async () => {
       class Redirect {
         readonly status: number;
         readonly location: string | undefined;
@@ -158,7 +158,7 @@ onEveryEngine("once() results", (f) => {
         Object.defineProperty(new Response(null, { status: 404 }), "url", { value: "/a" }),
       ],
       ["an error with a status", Object.assign(new Error("moved"), { status: 301, location: "/a" })],
-    ])("%s counts as a failure, so the next call runs again", async (_, thrown) => {
+    ])("%s is treated as a failure, so the next call runs again", async (_, thrown) => {
       const key = f.name();
       const { once } = cronClient(f);
       await expect(once(key, throwing(thrown))).rejects.toBe(thrown);

@@ -161,7 +161,7 @@ describe("P4, P10 invalid responses from the Redis REST endpoint", () => {
     );
   });
 
-  it('calls reject with "unavailable" if the response body is cut off', async () => {
+  it('calls reject with "unavailable" if the response body is interrupted', async () => {
     const chunks = fc.array(fc.uint8Array({ maxLength: 20 }), { maxLength: 5 });
     await fc.assert(
       fc.asyncProperty(someCall, chunks, async (call, chunks) => {

@@ -47,7 +47,7 @@ describeQuorum("the lock service on a quorum", 3, ({ nodes, name }) => {
     send(app, method, path, { body, headers }, createExecutionContext(left));
   const post = (path: string, body: object) => call("POST", path, body);
 
-  it("acquires several locks in one request, and grants one to a waiting request after their release", async () => {
+  it("acquires multiple locks in one request, and grants one to a waiting request after their release", async () => {
     const [a, b] = [newLock(), newLock()];
     const names = [a.name, b.name];
     const { lease } = (await post("/v1/leases/acquire", { names, waitMs: 0 })).json;

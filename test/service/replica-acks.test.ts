@@ -34,7 +34,7 @@ function serviceWith(acks?: AcksOptions) {
   return { app, client, metrics, paths };
 }
 
-test("acquire returns 503 under-replicated and frees the lock if too few replicas acknowledge the write", async () => {
+test("acquire returns 503 under-replicated and releases the lock if too few replicas acknowledge the write", async () => {
   const { app, client } = serviceWith({ replicas: 1, timeoutMs: 50 });
   const body = { waitMs: 0, ttlMs: 60_000 };
   const answer = await send(app, "POST", "/v1/locks/strict/acquire", { body });

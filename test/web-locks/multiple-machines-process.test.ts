@@ -16,7 +16,7 @@ import { hold, isFree, queryModes, requestLock } from "./request-helpers.ts";
 /** Long enough for a 30 s lease to need renewal, but not so close to expiring that the renewal would be abandoned. */
 const TURN_MS = 10_000;
 
-onEveryEngine("lock managers on several machines", (f) => {
+onEveryEngine("lock managers on multiple machines", (f) => {
   let namespace = "";
   function machine(options?: LockManagerOptions, clock = systemClock) {
     const client = f.client({ namespace, clock });

@@ -61,7 +61,7 @@ describe("statusFromServerError", () => {
 });
 
 describe("doctor checks against mock servers", () => {
-  it("the replicas check warns if a proxy spreads a pipeline over several connections", async () => {
+  it("the replicas check warns if a proxy spreads a pipeline over multiple connections", async () => {
     let id = 0;
     const pool = server("another host", ([name]) => ({ result: name === "CLIENT" ? (id++ % 3) + 1 : 1 }));
     expect(await run(replicasCheck, pool)).toMatchObject({ status: "problem", severity: "warning" });

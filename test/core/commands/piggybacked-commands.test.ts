@@ -8,7 +8,7 @@ import { createLocks, quorumStore, restStore, type Store } from "../../../packag
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 
 onEveryEngine("combining a job's script with the acquire request", (fixture) => {
-  it("tryAcquireWithPiggyback returns no lease and sends no further request if the script skips the lock", async () => {
+  it("tryAcquireWithPiggyback returns no lease and sends no additional request if the script skips the lock", async () => {
     const names: string[] = [];
     const skipping: Store = {
       async run(script, _keys, _args, options) {

@@ -209,7 +209,7 @@ for (const { title, lockCount, write, values } of [update, transaction(1), trans
       expect(`${outcome}: ${await read(key)}`).toBe(expected);
     });
 
-    it("pipelined writes that were applied reject with unknown-outcome if their retries are refused", async () => {
+    it("pipelined writes that were applied reject with unknown-outcome if their retries are rejected", async () => {
       let isUsedUp = false;
       const { promise: hasShared, resolve: noteShared } = Promise.withResolvers<void>();
       const { locks } = await client(async (url, init) => {

@@ -49,7 +49,7 @@ describe("fenced writes: the Durable Object from the documentation, in workerd",
     return response.json();
   }
 
-  it("refuses a smaller fencing token, and accepts an equal one", async () => {
+  it("rejects a smaller fencing token, and accepts an equal one", async () => {
     expect(await call("write", "1", "draft", 33)).toEqual({ outcome: "written", fence: 33 });
     expect(await call("write", "1", "paid", 34)).toEqual({ outcome: "written", fence: 34 });
     expect(await call("write", "1", "draft, late", 33)).toEqual({ outcome: "stale", fence: 34 });

@@ -16,7 +16,7 @@ function writer(f: Fixture) {
 onEveryEngine("fenced writes: guard", (f) => {
   const get = (key: string) => f.gateway.command("GET", key);
 
-  it("refuses the write of a holder that was paused while the next one wrote", async () => {
+  it("rejects the write of a holder that was paused while the next one wrote", async () => {
     const [name, key] = [f.name(), f.name()];
     const [paused, next] = [writer(f), writer(f)];
     const old = await paused.locks.acquire(name, { ttlMs: 1000 });
@@ -35,7 +35,7 @@ onEveryEngine("fenced writes: guard", (f) => {
     await lease.release();
   });
 
-  it("refuses a paused holder's write even if the next holder has only read the key", async () => {
+  it("rejects a paused holder's write even if the next holder has only read the key", async () => {
     const key = f.name();
     const [older, newer] = [writer(f).guard, writer(f).guard];
     await older.set(key, "0", { fence: 1 });
@@ -87,7 +87,7 @@ onEveryEngine("fenced writes: guard", (f) => {
     expect(await guard.set(key, "x", { fence: most - 1 })).toEqual({ outcome: "stale", fence: most });
   });
 
-  it("refuses smaller fencing tokens after the key was deleted", async () => {
+  it("rejects smaller fencing tokens after the key was deleted", async () => {
     const key = f.name();
     const { guard } = writer(f);
     await guard.set(key, "a", { fence: 5 });
@@ -243,7 +243,7 @@ onEveryEngine("fenced writes: the SQL from the documentation", (f) => {
     };
   }
 
-  it("writes with an equal or greater fencing token, and refuses a smaller one", async () => {
+  it("writes with an equal or greater fencing token, and rejects a smaller one", async () => {
     const { upsert, update, paused, next, row } = await scene();
     for (const [statement, state, fence, changes] of [
       [upsert, "inserted by the first", paused, 1],

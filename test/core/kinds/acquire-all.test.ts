@@ -41,7 +41,7 @@ onEveryWaitMode("acquireAll", (fixture, client) => {
     expect(await heldOf(fixture, all)).toBe(0);
   });
 
-  it("doesn't take a just-released lock ahead of a queued waiter", async () => {
+  it("doesn't acquire a just-released lock ahead of a queued waiter", async () => {
     const [a, b] = names(2) as [string, string];
     const holder = await client().locks.acquire(a);
     const [waiting] = await enqueue(fixture, a, [() => client().locks.acquire(a, { claimMs: 3000 })]);
@@ -145,7 +145,7 @@ onEveryEngine("acquireAll under faults and contention", (fixture) => {
     expect(await heldOf(fixture, all)).toBe(0);
   });
 
-  it("loses the whole lease if one lock is lost, and frees the other locks on release", async () => {
+  it("loses the whole lease if one lock is lost, and release() still releases the other locks", async () => {
     const all = names(3);
     const { locks } = fixture.client();
     const lease = await locks.acquireAll(all);

@@ -13,7 +13,7 @@ onEveryEngine("read/write lock downgrades and upgrades", (fixture) => {
     await vi.waitFor(async () => expect(await now()).toBeGreaterThanOrEqual(till), { timeout: 10_000 });
   }
 
-  it("a refused upgrade doesn't leave an expired reader holding the lock (simulation, rw, seed 18)", async () => {
+  it("a rejected upgrade doesn't leave an expired reader holding the lock (simulation, rw, seed 18)", async () => {
     const name = fixture.name();
     const lock = lockOf(name);
     const [lease, other] = [await lock.read.acquire(), await lockOf(name).read.acquire()];

@@ -33,7 +33,7 @@ onEveryEngine("reentrant locking with the within option", (fixture) => {
     await expect(nested).rejects.toBe("enough");
   });
 
-  it("frees the lock only when the outermost lease is released", async () => {
+  it("releases the lock only when the outermost lease is released", async () => {
     const { locks, name, outer, sent } = await scene();
     const inner = await locks.acquire(name, { within: outer });
     const innermost = await locks.acquire(name, { within: inner });

@@ -112,7 +112,7 @@ onEveryEngine("latch: retries (P3) and key expiry (P9)", (f) => {
     expect(await latch.remaining()).toBe(0);
   });
 
-  it("P3 a countDown with a repeated attemptId returns its original result, even after the latch opens", async () => {
+  it("P3 a countDown with a duplicate attemptId returns its original result, even after the latch opens", async () => {
     const { locks } = f.client();
     const latch = locks.latch(f.name(), { count: 2 });
     const answers = async () => [

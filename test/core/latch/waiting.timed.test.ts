@@ -51,7 +51,7 @@ onEveryEngine("latch: waiting", (f) => {
     await eventually(() => clock.pending, 0);
   });
 
-  it("rejects with unavailable instead of timeout if the store does not answer", async () => {
+  it("rejects with unavailable instead of timeout if the store doesn't respond", async () => {
     const { locks, network } = f.client({ timeoutMs: 50 });
     network.fail({ action: "hang", times: Number.POSITIVE_INFINITY });
     const error = await locks

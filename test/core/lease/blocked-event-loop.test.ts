@@ -78,7 +78,7 @@ describe.each(Object.entries(CALLS))(
   },
 );
 
-it("P14 a job doesn't use up an attempt if its lease expires before its callback starts", async () => {
+it("P14 a job doesn't consume an attempt if its lease expires before its callback starts", async () => {
   const clock = adjustableClock();
   const background: Promise<unknown>[] = [];
   const cron = createCron({ ...createOptions(clock), waitUntil: (work) => void background.push(work) });
@@ -133,7 +133,7 @@ it("P14 once() doesn't report a run as interrupted if its lease expired before t
 
 onEveryEngine("P14 on a slow network", (fixture) => {
   it.each([500, 10_000])(
-    "the callback still runs if latency uses up part of a %i ms lease",
+    "the callback still runs if latency consumes part of a %i ms lease",
     async (ttlMs) => {
       const { locks, network } = fixture.client({ timeoutMs: 20_000 });
       await locks.request(fixture.name(), () => {});

@@ -18,7 +18,7 @@ const HOLDERS: Record<string, (locks: Locks, name: string) => Promise<unknown>> 
 };
 
 onEveryEngine("a maxHoldMs below the default ttlMs", (fixture) => {
-  it.each(Object.entries(HOLDERS))("frees the lock on time if %s never releases it", async (_, hold) => {
+  it.each(Object.entries(HOLDERS))("unlocks on time if %s never releases the lock", async (_, hold) => {
     const name = fixture.name();
     const isHeld = async () => (await readState(fixture, name)).held;
     hold(fixture.client().locks, name).catch(() => {});

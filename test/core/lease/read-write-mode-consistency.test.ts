@@ -111,7 +111,7 @@ onEveryEngine("downgrade()", (fixture) => {
 });
 
 onEveryEngine("the within option", (fixture) => {
-  it("refuses a lease of another namespace", async () => {
+  it("rejects a lease from another namespace", async () => {
     const name = fixture.name();
     const foreign = await fixture.client({ namespace: "a" }).locks.acquire(name);
     const { locks } = fixture.client({ namespace: "b" });

@@ -19,7 +19,7 @@ describeQuorum("a quorum", 3, (f) => {
     await second.release();
   });
 
-  it("acquires several locks as one lease with acquireAll, and waits while they're held", async () => {
+  it("acquires multiple locks as one lease with acquireAll, and waits while they're held", async () => {
     const [a, b] = [f.client(), f.client()];
     const names = [f.name(), f.name(), f.name()];
     const all = await a.locks.acquireAll(names);
@@ -33,7 +33,7 @@ describeQuorum("a quorum", 3, (f) => {
     expect(await after.release()).toBe("released");
   });
 
-  it("returns the same lease for a repeated attemptId, and rejects with attempt-ended after release", async () => {
+  it("returns the same lease for a duplicate attemptId, and rejects with attempt-ended after release", async () => {
     const [a, b] = [f.client(), f.client()];
     const name = f.name();
     const attemptId = `order-${name}`;

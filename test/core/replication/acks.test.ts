@@ -122,7 +122,7 @@ describe("the acks option with a primary and two replicas", () => {
   });
 
   describe.each(["restStore", "ioredisStore"] as const)("a queued waiter using %s", (kind) => {
-    test("rejects and frees the lock immediately if too few replicas acknowledge its lease", async () => {
+    test("rejects and releases the lock immediately if too few replicas acknowledge its lease", async () => {
       const [holder, waiter] = await Promise.all([client(kind), client(kind, acks(2))]);
       const name = newName();
       const lease = await holder.locks.acquire(name, { ttlMs: TTL_MS });

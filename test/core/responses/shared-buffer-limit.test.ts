@@ -101,7 +101,7 @@ onEveryEngine("the buffer budget shared by concurrent lockedResponse bodies", (f
     expect(await isHeld()).toBe(false);
   });
 
-  it("lets a small unread body release its lock when stalled readers have used up the budget", async () => {
+  it("lets a small unread body release its lock when stalled readers have exhausted the budget", async () => {
     const readers = (await startMany(60, 2 * MB)).map(({ response }) => response.body?.getReader());
     await advance(2000);
     const { isHeld } = await start(0.9 * MB);

@@ -35,7 +35,7 @@ onEveryEngine("waiting for a lock during a database outage", (fixture) => {
     await holder.release();
   });
 
-  it("a notified waiter keeps its turn if the outage ends within claimMs", async () => {
+  it("a notified waiter keeps its place in the queue if the outage ends within claimMs", async () => {
     const { name, holder } = await createHeldLock(fixture);
     const { locks, network } = fixture.client();
     const cancel = new AbortController();
@@ -72,7 +72,7 @@ onEveryEngine("waiting for a lock during a database outage", (fixture) => {
     isDown = false;
   });
 
-  it("a caller rejects with unavailable if the outage keeps it from joining the queue", async () => {
+  it("a caller rejects with unavailable if the outage prevents it from joining the queue", async () => {
     const { locks, network } = polling(fixture);
     network.fail({ action: "status", status: 503, times: 1000 });
     await expect(locks.acquire(fixture.name(), { waitMs: 1500 })).rejects.toMatchObject({

@@ -10,7 +10,7 @@ import {
 onEveryWaitMode("skipping the queue with fair: false", (fixture, client) => {
   const permits = { permits: 2 };
 
-  it("fair: false takes free permits ahead of the queue, and the default does not", async () => {
+  it("fair: false acquires free permits ahead of the queue, and the default does not", async () => {
     const name = fixture.name();
     const holder = await client().locks.semaphore(name, permits).acquire();
     const [heavy] = await enqueue(fixture, name, [

@@ -102,7 +102,7 @@ onEveryEngine("reporting missed cron runs", (f) => {
       return job.reports;
     }
 
-    it("reports all 60 missed times, even though reading them takes several requests", async () => {
+    it("reports all 60 missed runs, even though reading them takes multiple requests", async () => {
       expect(String(await playOutage(4000, 61)).match(/never/g)).toHaveLength(60);
     });
 
@@ -147,7 +147,7 @@ onEveryEngine("reporting missed cron runs", (f) => {
         ["cut none runs", ["121 abandoned", "122 never"]],
         ["cut none cut runs", ["121 abandoned", "123 abandoned"]],
       ])(
-        "keeps the newest failures within the 100-entry limit after 120 missed times and then '%s'",
+        "keeps the newest failures within the 100-entry limit after 120 missed runs and then '%s'",
         async (fates, newest) => {
           const reports = await newJob().play(`runs ${"none ".repeat(120)}${fates}`, optionsOf);
           const times = reports.flatMap((report) => report.split(", "));
@@ -158,7 +158,7 @@ onEveryEngine("reporting missed cron runs", (f) => {
       );
     });
 
-    it("onMissed doesn't report times from before the schedule changed", async () => {
+    it("onMissed doesn't report scheduled times from before the schedule changed", async () => {
       const optionsOf = (n: number) => (n === 0 ? { schedule: "0 * * * *" } : {});
       expect(await newJob().play("runs none none slow runs", optionsOf)).toEqual(["3 never"]);
     });
@@ -184,7 +184,7 @@ onEveryEngine("reporting missed cron runs", (f) => {
       [2, "1 never, 3 never"],
       [3, "1 never, 2 never"],
     ])(
-      "onMissed reports the remaining missed times if occurrence %i runs late after a rolled-back start",
+      "onMissed reports the remaining missed runs if occurrence %i runs late after a rolled-back start",
       async (n, report) => {
         const { play, deliver, reports } = newJob();
         await play("runs none none slow");
@@ -206,7 +206,7 @@ onEveryEngine("reporting missed cron runs", (f) => {
       },
     );
 
-    it("after a late run of the newest occurrence, the next one counts as missed within one interval", async () => {
+    it("after a late run of the newest occurrence, the next one is treated as missed within one interval", async () => {
       const { deliver, waitUntil, look } = newJob();
       await deliver(0, "runs");
       await waitUntil(2.9);
@@ -215,7 +215,7 @@ onEveryEngine("reporting missed cron runs", (f) => {
       expect(await look()).toEqual({ missed: [1, 3], gaps: [1, 3], overdue: true });
     });
 
-    it("a late run of the last occurrence before a gap in the schedule doesn't hide earlier missed times", async () => {
+    it("a late run of the last occurrence before a gap in the schedule doesn't hide earlier missed runs", async () => {
       const { deliver, waitUntil, look } = newJob();
       const schedule = "0,10,20 * * * *";
       await deliver(0, "runs", { schedule });

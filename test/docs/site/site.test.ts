@@ -123,7 +123,7 @@ describe("the docs site in Chromium", () => {
     expect(await page.locator('.VPContent a[href*="guides/one-editor"]').count()).toBeGreaterThan(0);
   });
 
-  it.each([360, 1280])("no code block on the home page is cut off at a width of %i px", async (width) => {
+  it.each([360, 1280])("no code block on the home page overflows at a width of %i px", async (width) => {
     const page = await open("", { viewport: { width, height: 740 } });
     await page.locator(".demo pre").waitFor(SOON);
     const cutOff = await page

@@ -120,7 +120,7 @@ forEachVersionPair(
 forEachVersionPair(
   "a latch shared between two Holdfast versions",
   (f, { first, second, allowingRejection }) => {
-    it("both versions can count it down to zero, and a repeated attemptId counts only once", async () => {
+    it("both versions can count it down to zero, and a duplicate attemptId counts only once", async () => {
       const name = f.name();
       const before = createLocksForVersion(first, f).latch(name, { count: 3 });
       const after = createLocksForVersion(second, f).latch(name, { count: 3 });

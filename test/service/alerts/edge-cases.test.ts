@@ -120,7 +120,7 @@ onEveryEngine("alert edge cases", (fixture) => {
     expect((await scene.call("GET", "/metrics")).text).toContain('holdfast_jobs_failed{tenant=""} 100');
   });
 
-  it("the operator's metrics count the expired lease of a tenant that sends no further request", async () => {
+  it("the operator's metrics count the expired lease of a tenant that sends no more requests", async () => {
     const scene = await startAlertsFixture(fixture, { alerts: undefined } as object);
     const headers = tenantHeader("acme");
     await scene.call("POST", "/v1/locks/import/acquire", { body: { ttlMs: 10_000 }, headers });

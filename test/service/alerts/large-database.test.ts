@@ -65,7 +65,7 @@ onEveryEngine("the lock service on a database with many unrelated keys", (fixtur
     expect(text).toContain('holdfast_locks_held{tenant=""} 20');
   }, 120_000);
 
-  it("scans only once if several instances list locks concurrently", async () => {
+  it("scans only once if multiple instances list locks concurrently", async () => {
     const scene = await startAlertsFixture(fixture, withoutAlerts);
     await scene.addOtherKeys(40_000);
     await scene.call("GET", SORTED);

@@ -87,7 +87,7 @@ function rawPost(path: string, content: object): Socket {
   return socket;
 }
 
-test("P4 a client that disconnects while waiting doesn't block the next waiter or cut off other responses", async () => {
+test("P4 a client that disconnects while waiting doesn't block the next waiter or interrupt other responses", async () => {
   const first = await acquire("hang-up");
   const socket = rawPost("/v1/locks/hang-up/acquire", { waitMs: 20_000 });
   await vi.waitFor(async () => expect((await inspect("hang-up")).waiting).toBe(1), 5000);

@@ -15,7 +15,7 @@ function failingWith(message: string, flags: object) {
   return createLocks({ store: durableObjectStore({ idFromName: String, get: () => ({ fetch }) }) });
 }
 
-it("lockedIfPossible takes a free lock and times out on a held lock if the Durable Object is healthy", async () => {
+it("lockedIfPossible acquires a free lock and times out on a held lock if the Durable Object is healthy", async () => {
   const locks = createLocks({ store: durableObjectStore(forwardingBinding(runtime)) });
   const options = { answerWithinMs: 15_000, waitMs: 0 };
   expect(await outcomeOf(locks, "free", options)).toBe("locked");

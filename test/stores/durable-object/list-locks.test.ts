@@ -79,7 +79,7 @@ it("locks.list includes a once key's lock that has a waiter but no holder", asyn
   await expect(waiting).rejects.toThrow();
 });
 
-it("locks.list includes a held lock that's stored after a result spanning several rows", async () => {
+it("locks.list includes a held lock that's stored after a result spanning multiple rows", async () => {
   let time = START_MS;
   const options = { store: objectStore(runtime, { now: () => time }), namespace: "large" };
   const locks = createLocks(options);

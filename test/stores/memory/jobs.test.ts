@@ -112,7 +112,7 @@ describe("once", () => {
 });
 
 describe("Hono middleware on the memory store", () => {
-  it("idempotency replays the first response for a repeated idempotency key", async () => {
+  it("idempotency replays the first response for a duplicate idempotency key", async () => {
     let payments = 0;
     const app = new Hono().post("/", idempotency({ store, scope: () => "ann" }), (c) =>
       c.json(++payments, 201),

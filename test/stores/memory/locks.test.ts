@@ -245,7 +245,7 @@ describe("memory store errors", () => {
     },
   );
 
-  it("acquire rejects with the abort reason and takes no lock if its signal is already aborted", async () => {
+  it("acquire rejects with the abort reason and doesn't acquire the lock if its signal is already aborted", async () => {
     await expect(client().acquire("order", { signal: AbortSignal.abort("enough") })).rejects.toBe("enough");
     expect(await client().inspect("order")).toMatchObject({ held: false });
   });

@@ -50,7 +50,7 @@ describe("a clustered database behind a single address", () => {
     const held = async (locks: Locks, all: readonly string[]) =>
       (await Promise.all(all.map((name) => locks.inspect(name)))).map((seen) => seen.held);
 
-    test("P8 renews several leases of one client", async () => {
+    test("P8 renews multiple leases of one client", async () => {
       const { locks, events } = await client();
       const all = names("renewed");
       const leases = await Promise.all(all.map((name) => locks.acquire(name, { ttlMs: 3000, renew: true })));
@@ -63,7 +63,7 @@ describe("a clustered database behind a single address", () => {
       for (const lease of leases) expect(await lease.release()).toBe("released");
     });
 
-    test("acquires, extends, and releases several locks as one lease, even as the client's first call", async () => {
+    test("acquires, extends, and releases multiple locks as one lease, even as the client's first call", async () => {
       const { locks } = await client();
       const all = names("together");
       const lease = await locks.acquireAll(all, { waitMs: 5000 });

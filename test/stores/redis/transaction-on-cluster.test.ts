@@ -49,7 +49,7 @@ describe.each(Object.entries(clusterStores(clients)))("locks.transaction with %s
 describe("a client whose keyPrefix has a hash tag", () => {
   if (!realRedis()) return;
 
-  test("can run a transaction with several locks, and applies the prefix to the written keys", async () => {
+  test("can run a transaction with multiple locks, and applies the prefix to the written keys", async () => {
     const redis = clients.ioredisCluster(cluster, { keyPrefix: "{app}:" });
     const locks = createLocks({ store: ioredisStore(redis) });
     await locks.transaction(["a", "b"], [], () => [["MSET", "first", 1, "second", 2]]);

@@ -112,7 +112,7 @@ describe("the `well-formed` history check", () => {
     expect(findViolations("well-formed", events)).toEqual([`invalid history: ${text}`]);
   });
 
-  it("accepts several events with the same timestamp", () => {
+  it("accepts multiple events with the same timestamp", () => {
     expect(
       findViolations("well-formed", [a1.invokes(10), a1.granted(10, 20, 1), b1.invokes(10), quietEvent(10)]),
     ).toEqual([]);

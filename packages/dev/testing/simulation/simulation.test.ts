@@ -79,7 +79,7 @@ describe("a simulated server", () => {
     expect(server.command("KEYS", "*")).toEqual([]);
   });
 
-  it("refuses connections while it is down, and accepts them afterwards", async () => {
+  it("refuses connections while it is down, and accepts them afterward", async () => {
     const { simulation, server, client } = await running();
     server.restart(1000, "kept");
     const ask = () => client.fetch(client.url, { method: "POST", body: BODY });

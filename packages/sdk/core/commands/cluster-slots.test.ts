@@ -48,7 +48,7 @@ test("a release across hash slots returns true only if every lock was released",
   expect(await lockCommands(partly, "ns", undefined).release(names.map(row), claim, {})).toBe(false);
 });
 
-test("P1 extend calls onSend only once across several hash slots, but on every try for a single slot", async () => {
+test("P1 extend calls onSend only once across multiple hash slots, but on every attempt for a single slot", async () => {
   const { store } = spreading();
   const repeating: Store = {
     ...store,

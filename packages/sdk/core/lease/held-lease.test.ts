@@ -66,7 +66,7 @@ describe("extend", () => {
     expect(extend.mock.calls[0]?.[0]).toMatchObject([{ name: lease.name, ttlMs: TTL_MS }]);
   });
 
-  it("limits each try to a third of the time budget, so retries fit within the lease", async () => {
+  it("limits each attempt to a third of the time budget, so retries fit within the lease", async () => {
     const { hold, extend } = createLeaseFixture();
     await hold(TTL_MS).extend();
     const { budgetMs = 0, attemptMs = 0 } = extend.mock.calls[0]?.[1] ?? {};

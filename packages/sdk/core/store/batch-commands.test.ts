@@ -31,7 +31,7 @@ function server() {
 
 const names = (from: number, count: number) => Array.from({ length: count }, (_, i) => `c${from + i}`);
 
-it("batchRequests sends 32 commands immediately and batches further commands until a response arrives", async () => {
+it("batchRequests sends 32 commands immediately and batches subsequent commands until a response arrives", async () => {
   const { requests, call } = server();
   const calls = names(0, 150).map((name) => call(name));
   expect(requests.map(({ commands }) => commands)).toEqual(names(0, 32).map((name) => [name]));

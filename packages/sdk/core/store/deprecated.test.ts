@@ -30,7 +30,7 @@ describe("deprecated helpers for custom stores that don't use createStore", () =
     }
   });
 
-  it("unproven() keeps a notification from counting as an acknowledged grant if acks are enabled", async () => {
+  it("unproven() prevents a notification from being treated as an acknowledged grant if acks are enabled", async () => {
     const onMessage = vi.fn();
     const listen: Subscribe = async (_channel, onMessage) => {
       onMessage("granted nonce 5 1000 30000");

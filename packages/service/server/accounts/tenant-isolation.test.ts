@@ -97,7 +97,7 @@ describe("tenant isolation", () => {
 describe("attempt ID isolation between API keys", () => {
   const attemptId = "order-42-try-1";
 
-  test("repeating an attempt ID returns the existing lease only to the API key that acquired it", async () => {
+  test("reusing an attempt ID returns the existing lease only to the API key that acquired it", async () => {
     const second = await caller.newKey({ scopes: ALL, tenant: "acme" });
     const first = await leaseOf(acme.key, "order", { attemptId });
     expect((await leaseOf(acme.key, "order", { attemptId })).owner).toBe(first.owner);

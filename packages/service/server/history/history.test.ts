@@ -47,7 +47,7 @@ describe("lock event recording", () => {
     expect(JSON.stringify(events)).not.toContain("attempt-of-a");
   });
 
-  test("records no second event if a repeated acquire returns the existing lease", async () => {
+  test("records no second event if a duplicate acquire returns the existing lease", async () => {
     const app = createTestLockApp(service.options());
     await app.record([{ type: "acquired", name: "a", fence: fenceAt(Date.now() - 10_000) }]);
     await app.record([{ type: "acquired", name: "a", fence: fenceAt(Date.now()), waitedMs: 0 }]);

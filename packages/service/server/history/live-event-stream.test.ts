@@ -247,7 +247,7 @@ test("500 event stream clients use about as many database commands as one", asyn
   expect(many).toBeLessThanOrEqual(one + 15);
 }, 60_000);
 
-test("if the client holding the shared subscription leaves, another takes over and no event is missed", async () => {
+test("if the client holding the shared subscription disconnects, another takes over and no event is missed", async () => {
   const app = createTestLockApp(service.options());
   const [first, second, third] = [await listen(app), await listen(app), await listen(app)];
   await app.record([queued("a")]);

@@ -45,7 +45,7 @@ test("an acquire with waitMs: 0 returns a lease or 409 `held` without polling th
   expect((await service.gateway.meter.read()).requests - before.requests).toBeLessThanOrEqual(3);
 });
 
-test("a repeated acquire gets the full TTL if the lock was granted while it was queued", async () => {
+test("a retried acquire gets the full TTL if the lock was granted while it was queued", async () => {
   const { path } = newLock();
   const first = (await post(`${path}/acquire`, { waitMs: 0 })).json.lease;
   const ask = own();
@@ -56,7 +56,7 @@ test("a repeated acquire gets the full TTL if the lock was granted while it was 
   expect(lease).toMatchObject({ owner: ask.owner, remainingMs: 20_000 });
 });
 
-test("repeating an acquire with waitMs resets the lease's TTL, and the service does not keep renewing it", async () => {
+test("retrying an acquire with waitMs resets the lease's TTL, and the service does not keep renewing it", async () => {
   const { path } = newLock();
   const body = { attemptId: newToken(), waitMs: 1000, ttlMs: 1500 };
   const first = (await post(`${path}/acquire`, body)).json.lease;

@@ -34,7 +34,7 @@ onEveryEngine("transaction", (fixture) => {
   }
 
   describe("reads and writes", () => {
-    it("takes two round trips for several locks, and returns the read and write replies", async () => {
+    it("takes two round trips for multiple locks, and returns the read and write replies", async () => {
       const { locks, network } = fixture.client();
       const [ada, bob] = [await account(50), await account(0)];
       await transfer(locks, ada, bob, 10);

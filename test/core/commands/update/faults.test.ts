@@ -139,7 +139,7 @@ onEveryEngine("update under faults", (fixture) => {
       },
     );
 
-    it("rejects with unknown-outcome if the Redis client retries on its own and only the retry is refused", async () => {
+    it("rejects with unknown-outcome if the Redis client retries on its own and only the retry is rejected", async () => {
       const key = fixture.name();
       const redis = new Redis({ url: fixture.gateway.url, token: TOKEN, responseEncoding: false });
       const locks = createLocks({ store: upstashStore(redis) });

@@ -190,7 +190,7 @@ onEveryEngine("cloudflareCron wrapping an existing scheduled handler", (f) => {
     await expect(fire(cloudflareCron(f.name(), () => {}, { ttlMs: 10_000 }))).resolves.toBeUndefined();
   });
 
-  describe("with several jobs", () => {
+  describe("with multiple jobs", () => {
     it("runs a quick job while a slow one is running, and records their outcomes separately", async () => {
       const [sync, report] = [f.name(), f.name()];
       const quick = vi.fn();

@@ -61,7 +61,7 @@ onEveryEngine("withEventBridge", (f) => {
     expect([new Set(ends), counts]).toEqual([new Set(["ok"]), { runs: 4, peakConcurrency: 1 }]);
   });
 
-  it("runs each manual test event under the job's lock, but skips a repeated request ID", async () => {
+  it("runs each manual test event under the job's lock, but skips a duplicate request ID", async () => {
     const { work, counts } = timedWork(1000);
     const handler = withEventBridge("report", work);
     const sample = { time: "1970-01-01T00:00:00Z", resources: [`${RULE_ARN_PREFIX}ExampleRule`] };

@@ -216,7 +216,7 @@ onEveryEngine("withQStash", (f) => {
     }
 
     it.each(["first", "second"])(
-      "sets Retry-After so that three retries of the %s message outlast a 29-minute run",
+      "sets Retry-After so that three retries of the %s message continue past a 29-minute run",
       (id) =>
         whileRunning(29 * MINUTE_MS, { ttlMs: 10 * MINUTE_MS }, async (route) => {
           const delays: number[] = [];

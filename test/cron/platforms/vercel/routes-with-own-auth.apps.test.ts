@@ -99,7 +99,7 @@ describe.each([
     expect(handler).toHaveBeenCalledOnce();
   });
 
-  it("is left out of the occurrence ID and the history, while other query parameters are kept", async () => {
+  it("is omitted from the occurrence ID and the history, while other query parameters are kept", async () => {
     const route = vercelCron("job", () => {}, options);
     await route(delivery());
     const answer = await route(delivery(`?key=${key}&full=1`));

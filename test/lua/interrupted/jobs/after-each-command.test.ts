@@ -37,7 +37,7 @@ onRealEngine("a cron or once script interrupted at any command", (f) => {
     (given) => expectConsistentState(f, callers(), given, newKey),
   );
 
-  it("an oversized job history is trimmed to 200 runs over several deliveries", async () => {
+  it("an oversized job history is trimmed to 200 runs over multiple deliveries", async () => {
     const task = newJob();
     const commands = client();
     await commands.begin(beginRequest(task, 10), {});

@@ -30,7 +30,7 @@ test("the dashboard works under a reverse proxy's path prefix and disables brows
   await page.getByRole("heading", { name: "Locks" }).waitFor();
 });
 
-test("the page says that the URL must end with a slash if its assets fail to load", async ({
+test("the page explains that the URL must end with a slash if its assets fail to load", async ({
   scene,
   page,
 }) => {

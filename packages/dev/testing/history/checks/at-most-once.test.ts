@@ -25,7 +25,7 @@ describe("the `once` history check", () => {
     expect(check(first, fault(60, "exclusion"), serverState(60, []), again("i"))).toEqual([]);
   });
 
-  it("accepts a repeated grant after enough other grants for the server to forget the first", () => {
+  it("accepts a duplicate grant after enough other grants for the server to forget the first", () => {
     const others = Array.from({ length: 3 }, (_, i) =>
       serverState(20 + i, [eventsFor(`b${i}`).holds(90, 2 + i)]),
     );
@@ -34,7 +34,7 @@ describe("the `once` history check", () => {
     expect(findViolations("once", events, { remembered: 4 })).toHaveLength(1);
   });
 
-  it("reports a call that holds two leases at once, but doesn't count an extension as a second lease", () => {
+  it("reports a call that holds two leases concurrently, but doesn't treat an extension as a second lease", () => {
     const twice = (until: number) => {
       const holders = [a1.holds(until, 1, attempt("i")), a1.holds(90, 2, attempt("ii"))];
       const states = [serverState(10, holders.slice(0, 1)), serverState(50, holders)];

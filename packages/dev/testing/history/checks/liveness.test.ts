@@ -105,7 +105,7 @@ describe("the `stalls` history check when every fault is recorded", () => {
   const waits = serverState(200, [c1.holds(400, 1)], ["a1"]);
   const late = serverState(510, [a1.holds(600, 2)]);
 
-  it("reports a first waiter that is slow to take a free lock, unless it had a fault or missed messages", () => {
+  it("reports a first waiter that is slow to acquire a free lock, unless it had a fault or missed messages", () => {
     expect(calm(waits, serverState(405, [a1.holds(600, 2)]))).toEqual([]);
     expect(calm(waits, late)).toEqual([
       '"x" was free from 400 until 510, and op a1, the first waiter, did not notice',

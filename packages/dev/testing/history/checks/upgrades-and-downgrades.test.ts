@@ -136,7 +136,7 @@ describe("history checks on the fencing token of an upgraded or downgraded lease
     expect(check("fences", a1.invokes(0, reader), a1.granted(10, 800, 2), ...upgrades)).toEqual(older);
   });
 
-  it("`fences` reports an older token if the unanswered downgrade came before a completed upgrade", () => {
+  it("`fences` reports an older token if the downgrade with no response came before a completed upgrade", () => {
     const answered = [a1.converting(12, 1), a1.converting(14, ALL), a1.converted(16, 3)];
     const reads = [b1.invokes(30, reader), b1.granted(35, 800, 5), b1.releasing(40)];
     const events = [a1.invokes(0, writer), a1.granted(10, 800, 2), ...answered, ...reads];

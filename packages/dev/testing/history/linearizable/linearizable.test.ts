@@ -17,7 +17,7 @@ const tries = { waits: false };
 describe("the linearizability check for a mutex", () => {
   const first = [a1.invokes(0), a1.granted(10, 100), a1.releasing(50), a1.released(60)];
 
-  it("accepts holders that take turns", () => {
+  it("accepts holders that hold the lock one at a time", () => {
     expect(verdict([...first, b1.invokes(20), b1.granted(50, 150)])).toBe(yes);
   });
 
