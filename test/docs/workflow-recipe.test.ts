@@ -88,7 +88,7 @@ onEveryEngine("the Cloudflare Workflows sample", (f) => {
     expect(await runImport("refused-at-first", [500])).toEqual([500, 200]);
   });
 
-  it("gets the same lease back if the lock step is retried", async () => {
+  it("gets the same lease back if the lock step runs twice", async () => {
     const twice: typeof step = {
       async do(name, ...rest) {
         const result = await step.do(name, ...rest);

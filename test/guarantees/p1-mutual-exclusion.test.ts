@@ -36,7 +36,7 @@ onEveryEngine("P1 mutual exclusion", (fixture) => {
     expect(expiresAt - since).toBeGreaterThanOrEqual(TTL_MS + 24);
   });
 
-  it("P1 acquire() rejects as unavailable and releases the lock if the lease expires before the reply arrives", async () => {
+  it("P1 acquire() rejects as unavailable and leaves the lock free if the lease expires before the reply arrives", async () => {
     const clock = manualClock();
     let late = false;
     const { locks, events } = await fixture.warmClient({

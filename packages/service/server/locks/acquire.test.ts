@@ -56,7 +56,7 @@ test("a retried acquire gets the full TTL if the lock was granted while it was q
   expect(lease).toMatchObject({ owner: ask.owner, remainingMs: 20_000 });
 });
 
-test("retrying an acquire with waitMs resets the lease's TTL, and the service does not keep renewing it", async () => {
+test("a duplicate acquire with waitMs resets the lease's TTL, and the service does not keep renewing it", async () => {
   const { path } = newLock();
   const body = { attemptId: newToken(), waitMs: 1000, ttlMs: 1500 };
   const first = (await post(`${path}/acquire`, body)).json.lease;
