@@ -102,7 +102,10 @@ function scriptConstant({ path, lua, pieces }: LinkedScript): string {
   const name = posix.basename(path, ".lua");
   const source = pieces.map(({ text }) => text).join("");
   const values = [name, sha1(source), sha1(KEY_LOCKING + source)].map((text) => JSON.stringify(text));
-  values.push(`() => ${pieces.map((piece) => piece.name ?? JSON.stringify(piece.text)).join(" + ")}`);
+  // Don't use `+`. Rolldown tries to evaluate each prefix of the chain, which adds seconds and a gigabyte to a build.
+  values.push(
+    `() => [${pieces.map((piece) => piece.name ?? JSON.stringify(piece.text)).join(", ")}].join("")`,
+  );
   const rule = ACKNOWLEDGED_DIRECTIVE.exec(lua)?.[1];
   if (PLAIN_DIRECTIVE.test(lua)) values.push("{ plain: true }");
   else if (rule) values.push(`{ acknowledged: ${rule} }`);
