@@ -39,19 +39,20 @@ export function install(target) {
   const inheritedEnv = Object.entries(env).filter(
     ([name]) => !/^npm_(?!config_(cache|registry))/i.test(name),
   );
-  const pnpmArgs = ["--yes", "--prefer-offline", packageManager, "--reporter=append-only"];
   const filterFlags = isFullInstall || target === "workspace" ? [] : BUILD_ONLY_FLAGS;
-  const { status, stdout, stderr, error } = spawnSync(
-    "npx",
-    [...pnpmArgs, "install", "--frozen-lockfile", "--prefer-offline", ...filterFlags],
-    {
-      cwd: ROOT,
-      // Without `CI`, pnpm would prompt before upgrading a partial install to a full one.
-      env: { ...Object.fromEntries(inheritedEnv), CI: "true", HOLDFAST_BUILD: "later" },
-      encoding: "utf8",
-      shell: platform === "win32",
-    },
-  );
+  const args = ["--reporter=append-only", "install", "--frozen-lockfile", "--prefer-offline", ...filterFlags];
+  /** @type {import("node:child_process").SpawnSyncOptions} */
+  const options = {
+    cwd: ROOT,
+    // Without `CI`, pnpm would prompt before upgrading a partial install to a full one.
+    env: { ...Object.fromEntries(inheritedEnv), CI: "true", HOLDFAST_BUILD: "later" },
+    encoding: "utf8",
+    shell: platform === "win32",
+  };
+  // npx takes seconds to scan a full install, so try the workspace's own pnpm first.
+  if (isFullInstall && spawnSync("pnpm", args, options).status === 0) return;
+  const npxArgs = ["--yes", "--prefer-offline", packageManager, ...args];
+  const { status, stdout, stderr, error } = spawnSync("npx", npxArgs, options);
   if (status !== 0) fail(`pnpm install failed: ${error?.message ?? `\n${stdout}${stderr}`}`);
 }
 
