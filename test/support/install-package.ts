@@ -1,10 +1,11 @@
 import { execFile } from "node:child_process";
-import { globSync, rmSync } from "node:fs";
-import { cp, mkdir, mkdtemp, realpath, symlink } from "node:fs/promises";
+import { cpSync, globSync, rmSync } from "node:fs";
+import { mkdir, mkdtemp, realpath, symlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
+import { packPackage } from "./pack-package.ts";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const execFileAsync = promisify(execFile);
@@ -23,7 +24,7 @@ export async function installPackage(folder: string, libraries: readonly string[
   pendingUnpackedPath ??= packAndExtract();
   const nodeModules = join(folder, "node_modules");
   // Copy instead of linking, because Node resolves dependencies from a file's real path.
-  await cp(await pendingUnpackedPath, join(nodeModules, "holdfast"), { recursive: true });
+  cpSync(await pendingUnpackedPath, join(nodeModules, "holdfast"), { recursive: true });
   await mkdir(join(nodeModules, ".bin"), { recursive: true });
   for (const [command, file] of [
     ["holdfast", "cli"],
@@ -47,12 +48,7 @@ export async function installedPath(name: string): Promise<string> {
 async function packAndExtract(): Promise<string> {
   const folder = await mkdtemp(join(tmpdir(), "holdfast-packed-"));
   process.once("exit", () => rmSync(folder, { recursive: true, force: true }));
-  const { stdout } = await execFileAsync(
-    "npm",
-    ["pack", "--silent", "--ignore-scripts", "--pack-destination", folder],
-    { cwd: ROOT },
-  );
-  await execFileAsync("tar", ["-xzf", stdout.trim(), "--no-same-owner"], { cwd: folder });
+  await execFileAsync("tar", ["-xzf", await packPackage(), "--no-same-owner"], { cwd: folder });
   await execFileAsync("chmod", ["+x", "package/dist/cli.js", "package/dist/gateway-cli.js"], {
     cwd: folder,
   });

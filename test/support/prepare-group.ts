@@ -3,6 +3,7 @@ import { rmSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import type { TestProject } from "vitest/node";
 import { writeScripts } from "../../scripts/lua/generate-script-modules.ts";
+import { PACKED_DIR } from "./pack-package.ts";
 
 declare module "vitest" {
   interface ProvidedContext {
@@ -44,6 +45,7 @@ function preparePrerequisites(project: TestProject): void {
   if (builds.length === 0) return;
   // Turbo restores cached builds over existing files, so another commit's chunks would remain and get packed.
   rmSync(join(root, "dist"), { recursive: true, force: true });
+  rmSync(PACKED_DIR, { recursive: true, force: true });
   // Don't write to the cache in watch mode. If a file changes mid-build, Turbo would cache the output under the old
   // hash.
   const cacheFlags = project.vitest.config.watch ? ["--cache=local:r"] : [];

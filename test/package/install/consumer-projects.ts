@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { copyFile, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
@@ -7,6 +7,7 @@ import { afterAll, beforeAll, vi } from "vitest";
 import manifest from "../../../package.json" with { type: "json" };
 import { type Gateway, startGateway } from "../../../packages/dev/gateway/index.ts";
 import { userEnvironment } from "../../support/install-package.ts";
+import { packPackage } from "../../support/pack-package.ts";
 
 /** Typical user programs and their compiler options. */
 
@@ -214,7 +215,7 @@ export class Project implements AsyncDisposable {
   }
 }
 
-/** Packs the package for one test file and starts a database for its projects. */
+/** Gives one test file the package's tarball and starts a database for its projects. */
 export function usePackage() {
   // Installs take minutes. Each command has its own timeout.
   vi.setConfig({ testTimeout: 20 * 60_000, hookTimeout: 20 * 60_000 });
@@ -222,21 +223,20 @@ export function usePackage() {
   let env: Readonly<Record<string, string>> = {};
   let gateway: Gateway;
   let staging: Project;
+  const tarball = () => join(staging.folder, `holdfast-${manifest.version}.tgz`);
   beforeAll(async () => {
     gateway = await startGateway({ port: 0, tokens: "local-token" });
     stack.defer(() => gateway.close());
     env = { UPSTASH_REDIS_REST_URL: gateway.url, UPSTASH_REDIS_REST_TOKEN: "local-token" };
     staging = stack.use(await Project.create(env));
-    // The package is built in advance, because every test file packs it and concurrent builds would conflict.
-    const packArgs = ["--silent", "--ignore-scripts", "--pack-destination", staging.folder];
-    await staging.run("npm", "pack", ...packArgs, process.cwd());
+    await copyFile(await packPackage(), tarball());
   });
   afterAll(() => stack.disposeAsync());
   return {
     /** A folder for installation sources. */
     staging: () => staging,
     /** The tarball's path. */
-    file: () => join(staging.folder, `holdfast-${manifest.version}.tgz`),
+    file: tarball,
     newProject: (settings: Readonly<Record<string, string>> = {}) => Project.create({ ...env, ...settings }),
     clearDatabase: () => gateway.command("FLUSHALL"),
   };
