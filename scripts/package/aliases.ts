@@ -58,10 +58,17 @@ const COMMANDS: Readonly<Record<string, readonly [name: string, file: string]>> 
 
 const target = resolve(process.argv[2] ?? ".");
 mkdirSync(target, { recursive: true });
-for (const [name, paths] of Object.entries(PACKAGES)) await pack(name, paths);
+const staging = mkdtempSync(join(tmpdir(), "holdfast-aliases-"));
+try {
+  for (const [name, paths] of Object.entries(PACKAGES)) await writeAlias(name, paths);
+  const folders = Object.keys(PACKAGES).map((name) => `./${name}`);
+  execFileSync("npm", ["pack", "--silent", "--pack-destination", target, ...folders], { cwd: staging });
+} finally {
+  rmSync(staging, { recursive: true });
+}
 
-async function pack(name: string, paths: Readonly<Record<string, string>>): Promise<void> {
-  const folder = mkdtempSync(join(tmpdir(), "holdfast-alias-"));
+async function writeAlias(name: string, paths: Readonly<Record<string, string>>): Promise<void> {
+  const folder = join(staging, name);
   const write = (file: string, text: string) => {
     mkdirSync(dirname(join(folder, file)), { recursive: true });
     writeFileSync(join(folder, file), text);
@@ -108,9 +115,4 @@ async function pack(name: string, paths: Readonly<Record<string, string>>): Prom
     dependencies: { holdfast: version },
   };
   write("package.json", `${JSON.stringify(manifest, null, 2)}\n`);
-  try {
-    execFileSync("npm", ["pack", "--silent", "--pack-destination", target], { cwd: folder });
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
 }
