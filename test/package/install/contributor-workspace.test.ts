@@ -4,7 +4,6 @@ import { readFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { beforeAll, expect, it, vi } from "vitest";
-import manifest from "../../../package.json" with { type: "json" };
 import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
 import { createClient } from "../../../packages/sdk/client/index.ts";
 import { withWorkerDev } from "../../support/worker-dev-server.ts";
@@ -15,10 +14,11 @@ import { startEditor } from "./typescript-language-server.ts";
 
 vi.setConfig({ testTimeout: 10 * 60_000, hookTimeout: 10 * 60_000 });
 
-const PNPM = ["npx", "--yes", manifest.packageManager] as const;
+/** A pnpm from outside the clone, like one that's installed globally. */
+const PNPM = join(process.cwd(), "node_modules/pnpm/pnpm");
 
 let clone: Project;
-const pnpm = (...args: string[]) => clone.run(...PNPM, ...args);
+const pnpm = (...args: string[]) => clone.run(PNPM, ...args);
 const read = (file: string) => readFileSync(join(clone.folder, file), "utf8");
 
 beforeAll(async () => {
@@ -78,8 +78,8 @@ it("Vitest uses the current Lua sources when started from a package directory", 
 
 it("Vitest fails with an out-of-date Lua error when started from a package's subdirectory", async () => {
   await using _ = await breakScript("acquire");
-  const command = `cd packages/service/server && ${PNPM.join(" ")} vitest run locks/force-release.test.ts`;
-  await expect(clone.run("sh", "-c", command)).rejects.toThrow("the Lua scripts may be out of date");
+  const command = 'cd packages/service/server && "$0" vitest run locks/force-release.test.ts';
+  await expect(clone.run("sh", "-c", command, PNPM)).rejects.toThrow("the Lua scripts may be out of date");
 });
 
 it("pnpm test in a package doesn't run other packages' test files with the same name", async () => {
@@ -88,7 +88,7 @@ it("pnpm test in a package doesn't run other packages' test files with the same 
 
 /** Runs Vitest in watch mode. `nextRun` returns the output of one run. */
 function watch(...args: string[]) {
-  const vitest = spawn("npx", [...PNPM.slice(1), "vitest", "--watch", ...args], {
+  const vitest = spawn(PNPM, ["vitest", "--watch", ...args], {
     cwd: clone.folder,
     env: clone.env,
     detached: true,
@@ -186,7 +186,7 @@ it("pnpm dev starts the lock service with a local database, and keeps locks acro
     text.replace(":8079", `:${gatewayPort}`),
   );
 
-  await withWorkerDev(clone.folder, { port, gatewayPort, command: [...PNPM, "dev"] }, async (url) => {
+  await withWorkerDev(clone.folder, { port, gatewayPort, command: [PNPM, "dev"] }, async (url) => {
     const [, key = ""] = /^HOLDFAST_API_KEY=(.+)$/m.exec(read("apps/worker/.dev.vars")) ?? [];
     await using locks = createClient({ url, token: key });
     const lease = await locks.acquire("invoice:42", { ttlMs: 300_000 });

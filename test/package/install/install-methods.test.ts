@@ -8,7 +8,7 @@ const { staging, file, newProject } = usePackage();
 const repository = () => `${staging().folder}/repository`;
 beforeAll(async () => {
   // A repository with the current commit as its only branch.
-  await staging().run("git", "clone", "--quiet", "--no-local", process.cwd(), "repository");
+  await staging().run("git", "clone", "--quiet", "--no-local", "--depth=1", process.cwd(), "repository");
   await staging().run("git", "-C", "repository", "checkout", "--quiet", "-B", "main");
 });
 

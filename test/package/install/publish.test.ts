@@ -18,14 +18,14 @@ beforeAll(async () => {
   const registry = stack.use(await startRegistry());
   project = stack.use(await Project.create({}));
   toRegistry = `--registry=${registry.url}`;
-  await project.run("git", "clone", "--quiet", "--no-local", process.cwd(), "release");
+  await project.run("git", "clone", "--quiet", "--no-local", "--depth=1", process.cwd(), "release");
   await project.write({ "package.json": { private: true }, "publisher.npmrc": registry.npmrc });
   return () => stack.disposeAsync();
 });
 
 const asPublisher = () => [toRegistry, `--userconfig=${join(project.folder, "publisher.npmrc")}`];
-const publish = (tag: string, address: string) =>
-  project.run("node", "release/scripts/publish.mjs", tag, address, ...asPublisher());
+const publish = (tag: string, address: string, ...npmArgs: string[]) =>
+  project.run("node", "release/scripts/publish.mjs", tag, address, ...asPublisher(), ...npmArgs);
 const view = (field: string) => project.run("npm", "view", toRegistry, "holdfast", field);
 
 it("publishing fails with a mismatched tag, without a repository URL, or through plain npm publish", async () => {
@@ -42,7 +42,8 @@ it("publish.mjs points README links at the release tag, and publishes a prerelea
   await publish(TAG, `${REPOSITORY}.git`);
   expect(await project.run("git", "-C", "release", "status", "--porcelain")).toBe("");
   await project.run("npm", "pkg", "set", "--prefix=release", "version=99.0.0-rc.1");
-  await publish("v99.0.0-rc.1", REPOSITORY);
+  // Only the dist-tag matters here, so don't build again.
+  await publish("v99.0.0-rc.1", REPOSITORY, "--ignore-scripts");
   expect(await view("dist-tags.next")).toContain("99.0.0-rc.1");
 
   await project.run("npm", "install", toRegistry, "holdfast");
