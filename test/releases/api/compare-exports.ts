@@ -11,6 +11,9 @@ import { EXCEPTIONS } from "./known-changes.ts";
  */
 const INPUT_TYPE_PATTERN = /(Options|Config|Endpoint|Source)$/;
 
+/** Every comparison reads the same libraries and installed declarations, so each file is parsed only once. */
+const parsedFiles = new Map<string, ts.SourceFile | undefined>();
+
 /** Compares a release's exports with those in the upgraded project. */
 export async function compareImports(commit: string, project: string) {
   const entries = await releaseEntryPoints(commit);
@@ -69,7 +72,14 @@ function compile(program: string, entries: Readonly<Record<string, string>>) {
     types: ["node"],
   };
   const host = ts.createCompilerHost(options, true);
-  const resolve = (path: string, from: string) => ts.resolveModuleName(path, from, options, host);
+  const { getSourceFile } = host;
+  host.getSourceFile = (file, ...rest) => {
+    if (!parsedFiles.has(file)) parsedFiles.set(file, getSourceFile(file, ...rest));
+    return parsedFiles.get(file);
+  };
+  const resolutions = ts.createModuleResolutionCache(process.cwd(), (file) => file, options);
+  const resolve = (path: string, from: string) =>
+    ts.resolveModuleName(path, from, options, host, resolutions);
   // Within the release, resolve its package names to its own sources.
   host.resolveModuleNameLiterals = (literals, from) =>
     literals.map(({ text }) =>

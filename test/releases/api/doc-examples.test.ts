@@ -3,7 +3,7 @@ import { rm, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { blocksOf } from "../../docs/markdown-code-blocks.ts";
+import { type Block, blocksOf } from "../../docs/markdown-code-blocks.ts";
 import { snippetFileName, useSnippetRunner } from "../../docs/snippet-runner.ts";
 import { extractReleaseSources, RELEASES } from "../../support/build-releases.ts";
 import { installedPath } from "../../support/install-package.ts";
@@ -24,39 +24,50 @@ const COMPILER_OPTIONS = {
   types: ["node"],
 };
 
-/**
- * A release's pages with runnable examples. Excludes maintainer pages, which use the repository rather than the
- * package.
- */
-function pagesOf(commit: string) {
-  const cwd = extractReleaseSources(commit);
-  return globSync(["README.md", "docs/**/*.md", "packages/*/README.md"], {
-    cwd,
-    exclude: ["docs/maintainers/*"],
-  })
+interface Page {
+  readonly page: string;
+  readonly snippets: readonly Block[];
+}
+
+function pagesWithExamples(cwd: string, version: string, patterns: string[], exclude: string[] = []): Page[] {
+  return globSync(patterns, { cwd, exclude })
     .map((page) => ({
       page,
-      snippets: blocksOf("test", `${commit}/${page}`, readFileSync(join(cwd, page), "utf8")),
+      snippets: blocksOf("test", `${version}/${page}`, readFileSync(join(cwd, page), "utf8")),
     }))
     .filter(({ snippets }) => snippets.length > 0);
 }
 
-/** Each page runs on an empty database, so rerunning identical examples from later releases adds nothing. */
-function changedPagesOfReleases() {
-  const seen = new Set<string>();
+/** Excludes maintainer pages, which use the repository rather than the package. */
+function pagesOfRelease(commit: string): Page[] {
+  const patterns = ["README.md", "docs/**/*.md", "packages/*/README.md"];
+  return pagesWithExamples(extractReleaseSources(commit), commit, patterns, ["docs/maintainers/*"]);
+}
+
+/** Pages that differ only in prose and whole-line comments have the same fingerprint. */
+function fingerprintOf({ snippets }: Page): string {
+  return JSON.stringify(
+    snippets.map(({ language, code, note }) => [language, code.replace(/^ *(\/\/|#) .*\n/gm, ""), note]),
+  );
+}
+
+/**
+ * Each page runs on an empty database, so running the same examples twice adds nothing. That includes the current
+ * manual's examples, which `snippets.tools.test.ts` runs.
+ */
+function pagesToRun() {
+  const seen = new Set(pagesWithExamples(ROOT, "current", ["README.md", "docs/**/*.md"]).map(fingerprintOf));
   return RELEASES.map(({ name, commit }) => ({
     name,
-    pages: pagesOf(commit).filter(({ snippets }) => {
-      const examples = JSON.stringify(snippets.map(({ language, code, note }) => [language, code, note]));
-      const isNew = !seen.has(examples);
-      seen.add(examples);
+    pages: pagesOfRelease(commit).filter((page) => {
+      const isNew = !seen.has(fingerprintOf(page));
+      seen.add(fingerprintOf(page));
       return isNew;
     }),
   })).filter(({ pages }) => pages.length > 0);
 }
 
 const reader = useSnippetRunner();
-const releases = changedPagesOfReleases();
 let project: Awaited<ReturnType<typeof upgradedProject>>;
 
 beforeAll(async () => {
@@ -66,7 +77,7 @@ beforeAll(async () => {
   await write("tsconfig.json", JSON.stringify({ compilerOptions: COMPILER_OPTIONS, include: ["*.ts"] }));
   // Some pages run scripts from a clone.
   await symlink(join(ROOT, "scripts"), join(project.folder, "scripts"));
-  for (const { snippets } of releases.flatMap(({ pages }) => pages))
+  for (const { snippets } of RELEASES.flatMap(({ commit }) => pagesOfRelease(commit)))
     for (const snippet of snippets) await write(snippetFileName(snippet), reader.textOf(snippet));
 });
 afterAll(() => project[Symbol.asyncDispose]());
@@ -79,7 +90,7 @@ it("the documentation examples of every release type-check against the current p
   );
 });
 
-describe.each(releases)("$name", ({ pages }) => {
+describe.each(pagesToRun())("$name", ({ pages }) => {
   describe.each(pages)("$page", ({ snippets }) => {
     beforeAll(async () => {
       await reader.command("FLUSHALL");
