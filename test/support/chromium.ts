@@ -12,6 +12,29 @@ export const CHROMIUM_FLAGS = [
   "--disable-sync",
 ];
 
+/** The address bar's popups. Each new window would load them, which takes over a second of CPU time. */
+const UNUSED_FEATURES = ["WebUIOmniboxPopup", "WebUIOmniboxAimPopup"];
+
+/**
+ * Our `--disable-features` replaces Playwright's, so this repeats its list, without the Edge and Windows features. Some
+ * of these contact the vendor, and the others interfere with controlling a page. Check it when you upgrade Playwright.
+ */
+const DISABLED_BY_PLAYWRIGHT = [
+  "AimEnabled",
+  "AvoidCorsURLLoaderRestartOnRedirect",
+  "AvoidUnnecessaryBeforeUnloadCheckSync",
+  "DestroyProfileOnBrowserClose",
+  "HttpsFirstBalancedModeAutoEnable",
+  "HttpsUpgrades",
+  "LensOverlay",
+  "MediaRouter",
+  "NetworkTimeServiceQuerying",
+  "OptimizationHints",
+  "PaintHolding",
+  "PreconnectToSearch",
+  "ThirdPartyStoragePartitioning",
+];
+
 export interface ChromiumOptions {
   /** Enables the back/forward cache, as in users' browsers. Default: false. */
   readonly backForwardCache?: boolean;
@@ -23,5 +46,6 @@ export async function startChromium({ backForwardCache = false }: ChromiumOption
   if (executablePath === null) throw new Error("Chromium is not installed");
   // Playwright disables that cache with this flag.
   const ignoreDefaultArgs = backForwardCache ? ["--disable-back-forward-cache"] : [];
-  return chromium.launch({ executablePath, args: CHROMIUM_FLAGS, ignoreDefaultArgs });
+  const args = [...CHROMIUM_FLAGS, `--disable-features=${[...DISABLED_BY_PLAYWRIGHT, ...UNUSED_FEATURES]}`];
+  return chromium.launch({ executablePath, args, ignoreDefaultArgs });
 }
