@@ -96,7 +96,7 @@ export const GROUPS = {
     ],
     programs: ["redis-server", ...BROWSERS],
     builds: ["build"],
-    maxWorkers: 3,
+    maxWorkers: 4,
   },
   /** Developer tooling: built packages, `npm start`, documentation snippets, and measurement tools. */
   tools: {

@@ -2,6 +2,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /** Files that take a large share of their group's running time. */
 const SLOW_FILES = [
+  "test/cli/database-connection.test.ts",
   "test/client/browser/lease-renewal.test.ts",
   "test/core/waiting/crashed-holder-and-waiters.test.ts",
   "test/docs/snippets.tools.test.ts",
