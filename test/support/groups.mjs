@@ -69,7 +69,7 @@ export const GROUPS = {
       "test/stores/redis",
       "test/stores/upstash",
     ],
-    maxWorkers: 4,
+    maxWorkers: 5,
   },
   /** Virtual-time tests: many seeds, mutants and models that validate the checkers, and mixed-version tests. */
   simulation: {
@@ -118,7 +118,12 @@ export const GROUPS = {
   /** Compares the packed package with each release: names, types, flags, routes, and documentation examples. */
   compatibility: { folders: ["test/releases/api", "test/releases/baseline"], builds: [WORKER] },
   /** The built package in every runtime. */
-  runtimes: { folders: ["test/runtimes"], programs: ["redis-server", "chromium"], builds: [WORKER] },
+  runtimes: {
+    folders: ["test/runtimes"],
+    programs: ["redis-server", "chromium"],
+    builds: [WORKER],
+    maxWorkers: 3,
+  },
   /** The package as users install it, from the registry and in typical projects. */
   install: { folders: ["test/package/install"], builds: ["//#bundle"], maxWorkers: 3 },
 };

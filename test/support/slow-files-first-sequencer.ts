@@ -5,11 +5,14 @@ const SLOW_FILES = [
   "test/cli/database-connection.test.ts",
   "test/client/browser/lease-renewal.test.ts",
   "test/core/waiting/crashed-holder-and-waiters.test.ts",
+  "test/docs/chat-guide.servers.test.ts",
   "test/docs/snippets.tools.test.ts",
   "test/package/install/install-methods.test.ts",
   "test/package/install/contributor-workspace.test.ts",
+  "test/runtimes/cli-time-limits.test.ts",
   "test/service/dashboard/dashboard.test.ts",
   "test/stores/memory/differential/many-seeds.simulation.test.ts",
+  "test/stores/upstash/upstash-store.test.ts",
   "tools/simulation/mutants/mutants.test.ts",
 ];
 
