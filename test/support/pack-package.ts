@@ -7,7 +7,7 @@ import manifest from "../../package.json" with { type: "json" };
 const ROOT = join(import.meta.dirname, "../..");
 const TARBALL_NAME = `holdfast-${manifest.version}.tgz`;
 
-/** Test files share the tarball in this folder. `prepare-group.ts` deletes it before each build. */
+/** Test files share the tarball in this folder. `prepare-group.ts` deletes it after each build. */
 export const PACKED_DIR: string = join(ROOT, "node_modules/.packed");
 
 /** Returns the path of the package's tarball, packing it if no other test file has. Build the package first. */
@@ -16,7 +16,7 @@ export async function packPackage(): Promise<string> {
   if (existsSync(tarball)) return tarball;
   mkdirSync(PACKED_DIR, { recursive: true });
   // Pack into a separate folder so that concurrent test files never see a partial tarball.
-  const folder = mkdtempSync(join(PACKED_DIR, "."));
+  const folder = mkdtempSync(join(PACKED_DIR, "partial-"));
   const args = ["pack", "--silent", "--ignore-scripts", "--pack-destination", folder];
   await promisify(execFile)("npm", args, { cwd: ROOT });
   renameSync(join(folder, TARBALL_NAME), tarball);

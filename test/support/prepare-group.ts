@@ -45,10 +45,10 @@ function preparePrerequisites(project: TestProject): void {
   if (builds.length === 0) return;
   // Turbo restores cached builds over existing files, so another commit's chunks would remain and get packed.
   rmSync(join(root, "dist"), { recursive: true, force: true });
-  rmSync(PACKED_DIR, { recursive: true, force: true });
   // Don't write to the cache in watch mode. If a file changes mid-build, Turbo would cache the output under the old
   // hash.
   const cacheFlags = project.vitest.config.watch ? ["--cache=local:r"] : [];
   execFileSync("turbo", ["run", ...builds, ...cacheFlags, "--output-logs=errors-only"], options);
+  rmSync(PACKED_DIR, { recursive: true, force: true });
   execFileSync("node", ["scripts/check-built-lua.ts"], options);
 }
