@@ -231,6 +231,14 @@ it("tsc, node, and biome still run after a dependency is added to and removed fr
   expect(await pnpm("exec", "biome", "--version")).toContain("Version: 2.");
 });
 
+it("npm run setup restores a missing dependency, even if that dependency is pnpm", async () => {
+  for (const name of ["knip", "pnpm"]) {
+    for (const path of [name, `.bin/${name}`]) await rm(join(clone.folder, "node_modules", path));
+    await clone.run("npm", "run", "setup");
+    expect(await clone.run(`node_modules/.bin/${name}`, "--version")).toMatch(/^\d+\./);
+  }
+});
+
 it("git status is clean after the preceding tests' commands", async () => {
   expect(await clone.run("git", "status", "--short")).toBe("");
 });

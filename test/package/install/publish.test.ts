@@ -45,6 +45,7 @@ it("publish.mjs points README links at the release tag, and publishes a prerelea
   // Only the dist-tag matters here, so don't build again.
   await publish("v99.0.0-rc.1", REPOSITORY, "--ignore-scripts");
   expect(await view("dist-tags.next")).toContain("99.0.0-rc.1");
+  expect(await view("dist-tags.latest")).toContain(manifest.version);
 
   await project.run("npm", "install", toRegistry, "holdfast");
   expect(await project.run("npx", "--no-install", "holdfast", "--version")).toContain(manifest.version);
