@@ -2,7 +2,11 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import ts from "typescript-api";
-import { releaseEntryPoints, releaseImportPaths } from "../../support/build-releases.ts";
+import {
+  extractReleaseSources,
+  releaseEntryPoints,
+  releaseImportPaths,
+} from "../../support/build-releases.ts";
 import { TypeComparison } from "./compare-types.ts";
 import { EXCEPTIONS } from "./known-changes.ts";
 
@@ -11,7 +15,7 @@ import { EXCEPTIONS } from "./known-changes.ts";
  */
 const INPUT_TYPE_PATTERN = /(Options|Config|Endpoint|Source)$/;
 
-/** Every comparison reads the same libraries and installed declarations, so each file is parsed only once. */
+/** Every comparison reads the same libraries and installed declarations, so those are parsed only once. */
 const parsedFiles = new Map<string, ts.SourceFile | undefined>();
 
 /** Compares a release's exports with those in the upgraded project. */
@@ -20,7 +24,11 @@ export async function compareImports(commit: string, project: string) {
   const paths = Object.keys(entries);
   const program = join(project, `imports-${commit}.mts`);
   writeFileSync(program, paths.map((path) => `import "${path}";\n`).join(""));
-  const { checker, exportsOf, installedFile } = compile(program, await releaseImportPaths(commit));
+  const { checker, exportsOf, installedFile } = compile(
+    program,
+    extractReleaseSources(commit),
+    await releaseImportPaths(commit),
+  );
   const types = new TypeComparison(checker, EXCEPTIONS);
   const missing: string[] = [];
   const changed: string[] = [];
@@ -61,7 +69,7 @@ export async function compareImports(commit: string, project: string) {
 }
 
 /** Compiles the release's sources and the installed declarations together so they share library types. */
-function compile(program: string, entries: Readonly<Record<string, string>>) {
+function compile(program: string, releaseSources: string, entries: Readonly<Record<string, string>>) {
   const options: ts.CompilerOptions = {
     strict: true,
     noEmit: true,
@@ -74,6 +82,7 @@ function compile(program: string, entries: Readonly<Record<string, string>>) {
   const host = ts.createCompilerHost(options, true);
   const { getSourceFile } = host;
   host.getSourceFile = (file, ...rest) => {
+    if (file.startsWith(releaseSources)) return getSourceFile(file, ...rest);
     if (!parsedFiles.has(file)) parsedFiles.set(file, getSourceFile(file, ...rest));
     return parsedFiles.get(file);
   };

@@ -44,19 +44,11 @@ function pagesOfRelease(commit: string): Page[] {
   return pagesWithExamples(extractReleaseSources(commit), commit, patterns, ["docs/maintainers/*"]);
 }
 
-/** Pages that differ only in prose and whole-line comments have the same fingerprint. */
-function fingerprintOf({ snippets }: Page): string {
-  return JSON.stringify(
-    snippets.map(({ language, code, note }) => [language, code.replace(/^ *(\/\/|#) .*\n/gm, ""), note]),
-  );
-}
-
-/**
- * Each page runs on an empty database, so running the same examples twice adds nothing. That includes the current
- * manual's examples, which `snippets.tools.test.ts` runs.
- */
-function pagesToRun() {
-  const seen = new Set(pagesWithExamples(ROOT, "current", ["README.md", "docs/**/*.md"]).map(fingerprintOf));
+/** Each release's pages, without those whose examples are also in an earlier release or in `otherPages`. */
+function distinctPages(normalize: (code: string) => string, otherPages: readonly Page[] = []) {
+  const fingerprintOf = ({ snippets }: Page) =>
+    JSON.stringify(snippets.map(({ language, code, note }) => [language, normalize(code), note]));
+  const seen = new Set(otherPages.map(fingerprintOf));
   return RELEASES.map(({ name, commit }) => ({
     name,
     pages: pagesOfRelease(commit).filter((page) => {
@@ -66,6 +58,15 @@ function pagesToRun() {
     }),
   })).filter(({ pages }) => pages.length > 0);
 }
+
+// Comments such as `@ts-expect-error` matter to the type check.
+const releasesToCompile = distinctPages((code) => code);
+// Each page runs on an empty database, so running the same code twice adds nothing. That includes the current manual's
+// examples, which `snippets.tools.test.ts` runs.
+const releasesToRun = distinctPages(
+  (code) => code.replace(/^ *(\/\/|#) .*\n/gm, ""),
+  pagesWithExamples(ROOT, "current", ["README.md", "docs/**/*.md"]),
+);
 
 const reader = useSnippetRunner();
 let project: Awaited<ReturnType<typeof upgradedProject>>;
@@ -77,7 +78,7 @@ beforeAll(async () => {
   await write("tsconfig.json", JSON.stringify({ compilerOptions: COMPILER_OPTIONS, include: ["*.ts"] }));
   // Some pages run scripts from a clone.
   await symlink(join(ROOT, "scripts"), join(project.folder, "scripts"));
-  for (const { snippets } of RELEASES.flatMap(({ commit }) => pagesOfRelease(commit)))
+  for (const { snippets } of releasesToCompile.flatMap(({ pages }) => pages))
     for (const snippet of snippets) await write(snippetFileName(snippet), reader.textOf(snippet));
 });
 afterAll(() => project[Symbol.asyncDispose]());
@@ -90,7 +91,7 @@ it("the documentation examples of every release type-check against the current p
   );
 });
 
-describe.each(pagesToRun())("$name", ({ pages }) => {
+describe.each(releasesToRun)("$name", ({ pages }) => {
   describe.each(pages)("$page", ({ snippets }) => {
     beforeAll(async () => {
       await reader.command("FLUSHALL");
