@@ -15,6 +15,6 @@ export type ReleaseName = keyof typeof RELEASE_COMMITS;
 
 /**
  * The commit whose tests the last-release check runs: the last release, or the end of a later series that only reworded
- * messages and renamed internals. See docs/maintainers/testing.md before you move it.
+ * messages or test titles, or renamed internals. See docs/maintainers/testing.md before you move it.
  */
 export const BASELINE = "43b6edf6";
