@@ -91,7 +91,8 @@ function geometricRetryDelayMs(
   if (!spread || attempt >= spread.tries) return 0;
   const lastSendOffsetMs = Math.max(sentAtMs, 1);
   const growthFactor = (spread.overMs / lastSendOffsetMs) ** (1 / (spread.tries - attempt));
-  return Math.ceil(lastSendOffsetMs * growthFactor - failedAtMs);
+  // Without the cap, a floating-point error could round the last try up to 1 ms past the end.
+  return Math.ceil(Math.min(lastSendOffsetMs * growthFactor, spread.overMs) - failedAtMs);
 }
 
 /** The longest acceptable retry delay. It's finite even without a deadline, because a server could request months. */
