@@ -42,15 +42,18 @@ test("the daily calendar has one column per week, starting on Monday", () => {
 });
 
 test("the per-minute calendar has one row per half hour, and includes a run scheduled in the future", () => {
-  const { slots } = buildCalendar(
-    [run(NOW + MINUTE, "succeeded"), run(NOW - 30 * MINUTE, "succeeded")],
+  // Rows start on UTC half hours, which are labeled :15 and :45 in zones such as Pacific/Chatham.
+  const now = Date.UTC(2026, 10, 21, 14, 5);
+  const { slots, rowLabels } = buildCalendar(
+    [run(now + MINUTE, "succeeded"), run(now - 30 * MINUTE, "succeeded")],
     "minutes",
-    NOW,
+    now,
   );
   expect(slots.map(({ row, column }) => [row, column])).toEqual([
     [6, 5],
     [7, 6],
   ]);
+  expect(rowLabels[7]).toBe(new Date(now - 5 * MINUTE).toTimeString().slice(0, 5));
 });
 
 test.each([
