@@ -6,6 +6,7 @@ import {
   type TestModuleState,
   type TestSpecification,
 } from "vitest/node";
+import { PROPERTY_SEED } from "./property-seed.ts";
 
 /** How many progress lines a run prints when the output isn't a terminal. A terminal shows live totals instead. */
 const PROGRESS_LINES = 10;
@@ -31,6 +32,14 @@ export default class QuietReporter extends DefaultReporter {
     this.#finishedFiles += 1;
     if (!this.isTTY && this.#finishedFiles % Math.ceil(this.#totalFiles / PROGRESS_LINES) === 0)
       this.log(` ${this.#finishedFiles} of ${this.#totalFiles} files finished`);
+  }
+
+  override onTestRunEnd(...results: Parameters<DefaultReporter["onTestRunEnd"]>): void {
+    super.onTestRunEnd(...results);
+    const [, unhandledErrors, reason] = results;
+    if (reason !== "failed" && unhandledErrors.length === 0) return;
+    const { timeZone } = new Intl.DateTimeFormat().resolvedOptions();
+    this.log(`To reproduce this run, set HOLDFAST_PROPERTY_SEED=${PROPERTY_SEED} TZ=${timeZone}`);
   }
 
   override onUserConsoleLog(log: UserConsoleLog, state?: Parameters<DefaultReporter["shouldLog"]>[1]): void {

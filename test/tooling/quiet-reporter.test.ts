@@ -11,15 +11,17 @@ it("a passing run prints progress and a summary, but no test titles or logs", ()
   expect(output).toContain("1 of 2 files finished");
   expect(output).toMatch(/Tests +1 passed/);
   expect(output).not.toContain("passing sample");
+  expect(output).not.toContain("HOLDFAST_PROPERTY_SEED");
 });
 
 it("a passing run still prints NOT RUN notices", () => {
   expect(run("a passing sample").output).toContain("NOT RUN: a sample that needs a server");
 });
 
-it("a failing run prints the error and logs of only the failed test", () => {
+it("a failing run prints its seed, and the error and logs of only the failed test", () => {
   const { status, output } = run("a (passing|failing) sample");
   expect(status).toBe(1);
+  expect(output).toContain("HOLDFAST_PROPERTY_SEED=1 ");
   expect(output).toContain("expected 1 to be 2");
   expect(output).toContain("log from the failing sample");
   expect(output).not.toContain("log from the passing sample\n");

@@ -1,18 +1,17 @@
 import { describe, expect, it } from "vitest";
+import { PROPERTY_SEED } from "../../support/property-seed.ts";
 import { SUITES } from "../memory/differential/command-suites.ts";
 import { compareStores } from "../memory/differential/compare-stores.ts";
 import { createStorePair } from "./support/memory-and-object-stores.ts";
 import { withRuntime } from "./support/workerd-process.ts";
 
 const MOVES = 100;
-/** Set `HOLDFAST_PROPERTY_SEED` (for example, to 7) to generate different sequences. */
-const SEED = Number(process.env.HOLDFAST_PROPERTY_SEED ?? 1);
 
 const runtime = withRuntime();
 
 describe.each([
-  { state: "that stays in memory", evicts: false, seed: 2 * SEED - 1 },
-  { state: "that is evicted before each command", evicts: true, seed: 2 * SEED },
+  { state: "that stays in memory", evicts: false, seed: 2 * PROPERTY_SEED - 1 },
+  { state: "that is evicted before each command", evicts: true, seed: 2 * PROPERTY_SEED },
 ])("a Durable Object $state", ({ evicts, seed }) => {
   it.each(Object.entries(SUITES))(
     `%s: matches the memory store over ${MOVES} random operations`,

@@ -1,9 +1,10 @@
 import { expect, it } from "vitest";
 import { systemClock } from "../../../packages/sdk/core/clock.ts";
+import { PROPERTY_SEED } from "../property-seed.ts";
 import { startVirtualTime } from "./fake-timers.ts";
 
-function firstBytes(): number[] {
-  const stop = startVirtualTime();
+function firstBytes(seed?: number): number[] {
+  const stop = startVirtualTime(seed);
   try {
     return [...systemClock.randomBytes(22)];
   } finally {
@@ -13,4 +14,9 @@ function firstBytes(): number[] {
 
 it("systemClock.randomBytes returns the same bytes each time virtual time starts", () => {
   expect(firstBytes()).toEqual(firstBytes());
+});
+
+it("the bytes depend on the seed, which defaults to HOLDFAST_PROPERTY_SEED", () => {
+  expect(firstBytes()).toEqual(firstBytes(PROPERTY_SEED));
+  expect(firstBytes()).not.toEqual(firstBytes(PROPERTY_SEED + 1));
 });

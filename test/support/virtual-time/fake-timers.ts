@@ -2,6 +2,7 @@ import { vi } from "vitest";
 import { createRandom, type VirtualTime } from "../../../packages/dev/testing/simulation/index.ts";
 import { EPOCH_MS } from "../../../packages/dev/testing/simulation/simulated-redis.ts";
 import { systemClock } from "../../../packages/sdk/core/clock.ts";
+import { PROPERTY_SEED } from "../property-seed.ts";
 
 /** An arbitrary date that no test expects to be in the past. */
 const VIRTUAL_START_TIME_MS = Date.UTC(2030, 0, 1);
@@ -27,16 +28,17 @@ let restoreRealTime = () => {};
  * settled. Tests never wait, and a busy machine can't delay them. Sockets, files, and other processes aren't supported,
  * because time wouldn't wait for them. Random numbers are seeded, so results are reproducible.
  *
+ * @param seed - Ignored if virtual time is already running.
  * @returns a function that restores real time once every caller has called it.
  */
-export function startVirtualTime(): () => void {
-  if (virtualTimeRefCount++ === 0) restoreRealTime = installFakes();
+export function startVirtualTime(seed: number = PROPERTY_SEED): () => void {
+  if (virtualTimeRefCount++ === 0) restoreRealTime = installFakes(seed);
   return () => {
     if (--virtualTimeRefCount === 0) restoreRealTime();
   };
 }
 
-function installFakes(): () => void {
+function installFakes(seed: number): () => void {
   const { waitFor, waitUntil } = vi;
   const { timeout } = AbortSignal;
   // The SDK caches random bytes for a second, and every start reuses the same date and seed. Drawing a byte at the real
@@ -52,7 +54,7 @@ function installFakes(): () => void {
   vi.waitFor = virtualWaitFor;
   vi.waitUntil = virtualWaitUntil as typeof vi.waitUntil;
   AbortSignal.timeout = virtualTimeout;
-  const seededBytes = createRandom(1, "platform").bytes;
+  const seededBytes = createRandom(seed, "platform").bytes;
   Object.defineProperties(crypto, {
     subtle: { value: withTimePaused(crypto.subtle), configurable: true },
     getRandomValues: {

@@ -30,8 +30,8 @@ let gatewayCount = 0;
  * Starts a socketless gateway backed by the simulation server, under virtual time. It supports fault injection. Until
  * it's closed, `fetch` can only reach virtual gateways.
  */
-export async function startVirtualGateway(token: string): Promise<LockGateway> {
-  const stopVirtualTime = startVirtualTime();
+export async function startVirtualGateway(token: string, seed?: number): Promise<LockGateway> {
+  const stopVirtualTime = startVirtualTime(seed);
   const url = `http://redis-${++gatewayCount}.virtual`;
   const server = await startServer(platformTime);
   const faults = new FaultRegistry(true, 0);

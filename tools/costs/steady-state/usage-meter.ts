@@ -1,3 +1,4 @@
+import { DEFAULT_SEED } from "../../../test/support/property-seed.ts";
 import { startVirtualGateway } from "../../../test/support/virtual-time/socketless-gateway.ts";
 
 /** The database's environment variables. */
@@ -26,7 +27,8 @@ export const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(r
 export async function withMeter<T>(
   measure: (env: Env, measureUsage: MeasureUsage) => Promise<T>,
 ): Promise<T> {
-  const gateway = await startVirtualGateway(TOKEN);
+  // The docs quote these measurements exactly, so the jitter must be the same in every run.
+  const gateway = await startVirtualGateway(TOKEN, DEFAULT_SEED);
   const { fetch } = globalThis;
   let requests = 0;
   globalThis.fetch = (...request) => {

@@ -1,6 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { createRandom } from "../../../../packages/dev/testing/seeded-random.ts";
 import { chromiumPath } from "../../../../scripts/system-packages.ts";
+import { PROPERTY_SEED } from "../../../support/property-seed.ts";
 import { startThrottledChromium } from "../../../support/puppeteer-browsers.ts";
 import { startOneEditor } from "./app-driver.ts";
 import { startNetwork } from "./network-fault-proxy.ts";
@@ -9,7 +10,6 @@ import { SimulatedUser } from "./simulated-user.ts";
 // Two users act randomly in examples/one-editor, and no typed word may be lost. The seed fixes choices but not timing,
 // so failures also print the steps. Set HOLDFAST_PROPERTY_SEED for different choices.
 
-const SEED = Number(process.env.HOLDFAST_PROPERTY_SEED ?? 1);
 const STEPS = 120;
 const DOCUMENTS = ["roadmap", "press-kit"];
 /** Users rarely discard text, so drafts survive long enough to be lost. Other buttons have weight 6. */
@@ -24,7 +24,7 @@ interface Word {
 }
 
 it.skipIf(chromiumPath() === null && !process.env.CI)(
-  `random edits never lose text unless the user discards it, and "Saved" is accurate (seed ${SEED})`,
+  `random edits never lose text unless the user discards it, and "Saved" is accurate (seed ${PROPERTY_SEED})`,
   { timeout: 240_000 },
   async ({ onTestFailed }) => {
     await using stack = new AsyncDisposableStack();
@@ -126,7 +126,7 @@ it.skipIf(chromiumPath() === null && !process.env.CI)(
 
     for (let step = 1; step <= STEPS; step++) {
       // Seed each step separately so timing differences don't shift all later choices.
-      const random = createRandom(SEED, `step ${step}`);
+      const random = createRandom(PROPERTY_SEED, `step ${step}`);
       const user = random.pick(users);
       await settle(user);
       const acts = await actsOf(user);

@@ -2,6 +2,7 @@ import { expect, it } from "vitest";
 import { createRandom, type Random } from "../../../../packages/dev/testing/simulation/index.ts";
 import type { Alert } from "../../../../packages/service/server/alerts/create-alert.ts";
 import { onEveryEngine } from "../../../support/fixture.ts";
+import { PROPERTY_SEED } from "../../../support/property-seed.ts";
 import {
   type AlertsFixture,
   MINUTE_MS,
@@ -22,7 +23,7 @@ import { simulateLock } from "./simulate-locks.ts";
 const DAY_MS = 86_400_000;
 const PLAYED_MS = 150 * MINUTE_MS;
 /** Set HOLDFAST_PROPERTY_SEED (for example, to 7) to generate different histories. */
-const FIRST_SEED = 100 * Number(process.env.HOLDFAST_PROPERTY_SEED ?? 1);
+const FIRST_SEED = 100 * PROPERTY_SEED;
 const SEEDS = Array.from({ length: 6 }, (_, i) => FIRST_SEED + i);
 const LIMIT = { timeout: 240_000 };
 

@@ -1,4 +1,5 @@
 import { beforeAll, expect, it } from "vitest";
+import { PROPERTY_SEED } from "../../../support/property-seed.ts";
 import { SUITES } from "./command-suites.ts";
 import { startFastPathPair } from "./compare-lua-fast-path.ts";
 import { compareStores } from "./compare-stores.ts";
@@ -9,7 +10,7 @@ import type { StorePair } from "./memory-and-redis-stores.ts";
  * `HOLDFAST_PROPERTY_SEED=7` for different sequences.
  */
 export function compareSeeds(count: number, length: number, { mustReachAll = false } = {}): void {
-  const firstSeed = (Number(process.env.HOLDFAST_PROPERTY_SEED ?? 1) - 1) * count + 1;
+  const firstSeed = (PROPERTY_SEED - 1) * count + 1;
   let emptySides: () => StorePair;
   beforeAll(async () => {
     ({ emptySides } = (await startFastPathPair())());
