@@ -3,6 +3,8 @@ import { describe, expect, it } from "vitest";
 import { createLocks, type Lease, type Store } from "../../packages/sdk/core/index.ts";
 import { recordingClock } from "./invalid-delay-detecting-clock.ts";
 
+const MIN_RESEND_DELAY_MS = 500;
+
 describe("P8 renewal timing", () => {
   const thousandths = (min: number, max: number) =>
     fc.integer({ min: min * 1000, max: max * 1000 }).map((n) => n / 1000);
@@ -29,9 +31,37 @@ describe("P8 renewal timing", () => {
     /** When the last answered request was sent, and how long the lease is safe from then. */
     sentAt: number;
     spanMs: number;
+    /** When the latest renewal was sent, until it's answered. */
+    unansweredSince?: number | undefined;
+    answeredAt?: number;
+    /**
+     * When a resend was answered, if the next renewal was already due by then. That renewal was queued behind the
+     * resend, so it's sent at that moment, even though the lease has just been extended.
+     */
+    unblockedAt?: number;
     lease?: Lease;
     endedAt?: number;
   }
+  /** A renewal is due after a third of the lease, and can join a batch a quarter of the lease before that. */
+  const isTooEarly = ({ sentAt, spanMs }: Known, now: number) => now - sentAt < spanMs / 12 - 1;
+  /** Responses take 601 ms, which is just long enough for each renewal to be resent. */
+  const queuedBehindResend = {
+    scale: 25 as const,
+    leases: [
+      { ttl: 144, hold: 1.66, after: 1.113 },
+      { ttl: 299, hold: 1.146, after: 0.765 },
+    ],
+    delay: 0.167,
+  };
+  /** An older request's response extends a lease between a renewal and its resend. */
+  const extendedBeforeResend = {
+    scale: 100 as const,
+    leases: [
+      { ttl: 29, hold: 9.098, after: 0.255 },
+      { ttl: 113, hold: 2.038, after: 0.456 },
+    ],
+    delay: 0.199,
+  };
 
   it("each renewal is sent before the lease expires, isn't sent too early, and never extends past maxHoldMs", async () => {
     let renewals = 0;
@@ -56,7 +86,10 @@ describe("P8 renewal timing", () => {
             const leftMs = lease.sentAt + lease.spanMs - sentAt;
             const holdMs = lease.holdUntil - sentAt;
             if (leftMs <= 0) violations.push(`renewed ${-leftMs} ms after it ended`);
-            if (leftMs > (lease.spanMs * 11) / 12 + 1 && holdMs > lease.spanMs / 4)
+            const isResend = Math.round(sentAt - (lease.unansweredSince ?? sentAt)) >= MIN_RESEND_DELAY_MS;
+            const wasDueEarlier = isResend || sentAt === lease.unblockedAt;
+            lease.unansweredSince = sentAt;
+            if (isTooEarly(lease, sentAt) && !wasDueEarlier && holdMs > lease.spanMs / 4)
               violations.push(`renewed with ${leftMs} ms of ${lease.spanMs} left`);
             if (ttlMs > Math.max(holdMs, 1) + 0.001 || ttlMs > lease.ttlMs)
               violations.push(`asked for ${ttlMs} ms with ${holdMs} ms of the hold left`);
@@ -66,6 +99,10 @@ describe("P8 renewal timing", () => {
           await new Promise<void>((resolve) => void clock.setTimeout(resolve, delayMs));
           for (const [i, name] of names.entries()) {
             const lease = known.get(name) as Known;
+            const wasResend = sentAt < (lease.answeredAt ?? 0);
+            lease.answeredAt = clock.now();
+            if (lease.unansweredSince === sentAt) lease.unansweredSince = undefined;
+            if (wasResend && !isTooEarly(lease, clock.now())) lease.unblockedAt = clock.now();
             const spanMs = (replies[i] ?? 0) * 0.99 - 2;
             if (sentAt + spanMs > lease.sentAt + lease.spanMs) Object.assign(lease, { sentAt, spanMs });
           }
@@ -101,7 +138,7 @@ describe("P8 renewal timing", () => {
           expect(endedAt).toBeGreaterThanOrEqual(holdUntil - 0.01 * ttlMs - 4 - delay * shortestMs);
         }
       }),
-      { numRuns: 120 },
+      { numRuns: 122, examples: [[queuedBehindResend], [extendedBeforeResend]] },
     );
     expect(renewals).toBeGreaterThan(1000);
   });
