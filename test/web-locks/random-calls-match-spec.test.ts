@@ -8,7 +8,7 @@ import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { queryModes } from "./request-helpers.ts";
 
 // Runs random call sequences over a network that delays, duplicates, and drops messages. The manager must match the
-// specification's algorithms on every call.
+// specification's algorithms on every call, with the one exception that `Model.stolenReservations` describes.
 
 type Call =
   | {
@@ -33,11 +33,19 @@ const end = fc.record({ type: fc.constantFrom("release" as const, "abort" as con
 const call: fc.Arbitrary<Call> = fc.oneof({ weight: 3, arbitrary: request }, { weight: 4, arbitrary: end });
 /** Groups of concurrent calls. */
 const bursts = fc.array(fc.array(call, { minLength: 1, maxLength: 4 }), { minLength: 3, maxLength: 8 });
+const FAULTS = ["delay-request", "delay-reply", "drop-reply", "duplicate"] as const;
+type Fault = (typeof FAULTS)[number] | "none";
 /** Faults are applied in order to every other request, so retries succeed. */
-const faults = fc.array(fc.constantFrom("none", "delay-request", "delay-reply", "drop-reply", "duplicate"), {
-  minLength: 1,
-  maxLength: 12,
-});
+const faults = fc.array(fc.constantFrom<Fault>("none", ...FAULTS), { minLength: 1, maxLength: 12 });
+
+const ask = (options: LockOptions = {}): Call => ({ type: "request", name: 0, options, abortable: true });
+const RELEASE: Call = { type: "release", which: 0 };
+const ABORT: Call = { type: "abort", which: 0 };
+/** Sequences that steal a lock while it's being handed to a waiter. Few seeds generate one. */
+const STEALS_DURING_HANDOFF: Call[][][] = [
+  [[ask(), ask(), ask({ mode: "shared" })], [RELEASE, ask({ steal: true })], [RELEASE], [RELEASE]],
+  [[ask(), ask()], [RELEASE, ask({ steal: true }), ABORT], [RELEASE]],
+];
 
 /** The state of a request, as its caller sees it. */
 type Fate = "waiting" | "held" | "null" | "released" | "stolen" | "aborted";
@@ -86,6 +94,8 @@ class Asked {
 class Model {
   readonly entries: Entry[] = [];
   readonly #held = new Set<Entry>();
+  /** Waiters that were granted the lock during this burst. */
+  readonly #reserved = new Set<Entry>();
   #queue: Entry[] = [];
 
   request(name: string, options: LockOptions, abortable: boolean): Entry {
@@ -97,6 +107,7 @@ class Model {
       this.#queue.unshift(entry);
     } else this.#queue.push(entry);
     this.#process(name);
+    this.#reserved.delete(entry);
     if (ifAvailable && entry.fate === "waiting") {
       this.#queue.pop();
       entry.fate = "null";
@@ -110,10 +121,24 @@ class Model {
   }
 
   abort(entry: Entry): void {
-    if (entry.fate !== "waiting" && entry.fate !== "held") return;
+    if (entry.fate !== "waiting" && !this.#reserved.has(entry)) return;
     this.#queue = this.#queue.filter((one) => one !== entry);
     this.#drop(entry, "aborted");
     this.#process(entry.name);
+  }
+
+  /**
+   * A waiter has to confirm its reservation, so a steal can arrive first. The specification would reject that request,
+   * but its callback hasn't started, so the manager queues it again at the back.
+   */
+  stolenReservations(): Entry[] {
+    return [...this.#reserved].filter(({ fate }) => fate === "stolen");
+  }
+
+  endBurst(requeued: readonly Entry[]): void {
+    for (const entry of requeued) entry.fate = "waiting";
+    this.#queue.push(...requeued);
+    this.#reserved.clear();
   }
 
   snapshot(name: string): { held: string[]; pending: string[] } {
@@ -134,6 +159,7 @@ class Model {
       if (others.some((lock) => entry.mode === "exclusive" || lock.mode === "exclusive")) return;
       this.#queue.splice(this.#queue.indexOf(entry), 1);
       this.#held.add(entry);
+      this.#reserved.add(entry);
       entry.fate = "held";
     }
   }
@@ -152,7 +178,7 @@ onEveryEngine("LockManager compared with a model of the Web Locks specification"
         const model = new Model();
         const asked: Asked[] = [];
         let sent = 0;
-        for (const action of ["delay-request", "delay-reply", "drop-reply", "duplicate"] as const)
+        for (const action of FAULTS)
           network.fail({
             action,
             delayMs: 5,
@@ -183,6 +209,7 @@ onEveryEngine("LockManager compared with a model of the Web Locks specification"
             // Let the callback's promise settle, which sends the release.
             if (one.type === "release") await Promise.resolve();
           }
+          model.endBurst(await waitForRequeued(manager, model, asked));
           for (const name of names)
             expect(sorted(await queryModes(manager, name))).toEqual(sorted(model.snapshot(name)));
           await vi.waitFor(
@@ -192,10 +219,33 @@ onEveryEngine("LockManager compared with a model of the Web Locks specification"
         }
         for (const one of asked) one.release();
       }),
-      { numRuns: 12 },
+      {
+        numRuns: 12 + 2 * STEALS_DURING_HANDOFF.length,
+        examples: STEALS_DURING_HANDOFF.flatMap((calls): [Call[][], Fault[]][] => [
+          [calls, ["none"]],
+          [calls, ["delay-request"]],
+        ]),
+      },
     );
   });
 });
+
+/** Waits until each request whose reservation was stolen has either rejected or queued again, and returns the latter. */
+async function waitForRequeued(
+  manager: LockManager,
+  model: Model,
+  asked: readonly Asked[],
+): Promise<Entry[]> {
+  const stolen = model.stolenReservations();
+  if (stolen.length === 0) return [];
+  const otherWaiters = model.entries.filter(({ fate }) => fate === "waiting");
+  return vi.waitFor(async () => {
+    const { pending } = await manager.query();
+    const requeued = stolen.filter((entry) => asked[model.entries.indexOf(entry)]?.fate === "waiting");
+    expect(pending).toHaveLength(otherWaiters.length + requeued.length);
+    return requeued;
+  }, WAIT_OPTIONS);
+}
 
 /** The order of holders is undefined. */
 function sorted({ held, pending }: { held: string[]; pending: string[] }) {
