@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { manualClock } from "../../packages/dev/testing/index.ts";
 import { createLocks } from "../../packages/sdk/core/index.ts";
 import { leaseJson } from "./client-call-fixtures.ts";
-import { anything, names } from "./fast-check-generators.ts";
+import { anything, names, SECRET } from "./fast-check-generators.ts";
 import { integer, type Limit } from "./option-limits.ts";
 import { callResult, type UnauthorizedClient, unauthorizedClient } from "./valid-options-per-method.ts";
 
@@ -47,7 +47,6 @@ describe("P12 argument validation", () => {
       ...integer(1, 1_000_000),
       call: ({ locks }, value) => locks.semaphore("name", { permits: 2 }).resize(bad(value)),
     },
-    "acquireAll(names)": { ...listOfNames, call: ({ locks }, value) => locks.acquireAll(bad(value)) },
     "request(name, fn)": {
       ...never(anything.filter((value) => typeof value !== "function")),
       call: ({ locks }, value) => locks.request("name", bad(value)),
@@ -84,6 +83,19 @@ describe("P12 argument validation", () => {
       );
     },
   );
+
+  it("acquireAll(names) accepts the documented values and rejects others with invalid-argument before sending a request", async () => {
+    const client = unauthorizedClient();
+    await fc.assert(
+      fc.asyncProperty(listOfNames.values, async (value) => {
+        const isValid = listOfNames.isValid(value);
+        const lockNames = isValid ? (value as string[]) : [];
+        const fate = await callResult(client, () => client.locks.acquireAll(bad(value)), lockNames);
+        expect(fate).toBe(isValid ? "sent" : "refused");
+      }),
+      { numRuns: 251, examples: [[[SECRET, "a"]]] },
+    );
+  });
 
   const isWhole = (value: unknown) => integer(0, Number.MAX_SAFE_INTEGER).isValid(value);
   const fields: Record<string, (value: unknown) => boolean> = {

@@ -159,10 +159,15 @@ export function unauthorizedClient(defaults: object = {}): UnauthorizedClient {
   return { ...createTestClient({ fetch: network.fetch, clock: manualClock() }, defaults), network };
 }
 
-/** Runs the call and classifies its result. Throws if it isn't a `CallResult`. */
+/**
+ * Runs the call and classifies its result. Throws if it isn't a `CallResult`.
+ *
+ * @param lockNames - The names of a multi-lock call. Its error lists them all, but `error.lock` holds only one.
+ */
 export async function callResult(
   client: Pick<UnauthorizedClient, "network">,
   call: () => Promise<unknown>,
+  lockNames: readonly unknown[] = [],
 ): Promise<CallResult> {
   const outcome = await captureOutcome(call);
   const requestCount = client.network.requests.length;
@@ -172,8 +177,9 @@ export async function callResult(
   if (error === SECRET && requestCount === 0) return "aborted";
   expect(error).toBeInstanceOf(HoldfastError);
   const { code, lock } = error as HoldfastError;
-  // Errors include the lock name, and the secret is a valid lock name.
-  if (lock !== SECRET) expect(errorText(error)).not.toContain("sEcret");
+  // Errors include lock names, and `SECRET` is a valid one. The other secrets must stay hidden even then.
+  const isLockName = lock === SECRET || lockNames.includes(SECRET);
+  expect(isLockName ? errorText(error).replaceAll(SECRET, "") : errorText(error)).not.toContain("sEcret");
   expect([code, requestCount > 0]).toEqual(
     code === "unauthorized" ? ["unauthorized", true] : ["invalid-argument", false],
   );
