@@ -9,6 +9,7 @@ export const RELEASE_COMMITS = {
   "prerelease 7": "3c334bc0",
   "prerelease 8": "319a71ff",
   "prerelease 9": "59667d3f",
+  "prerelease 10": "021ab0ac",
 } as const;
 
 export type ReleaseName = keyof typeof RELEASE_COMMITS;
@@ -17,4 +18,4 @@ export type ReleaseName = keyof typeof RELEASE_COMMITS;
  * The commit whose tests the last-release check runs: the last release, or the end of a later series that only reworded
  * messages or test titles, or renamed internals. See docs/maintainers/testing.md before you move it.
  */
-export const BASELINE = "43b6edf6";
+export const BASELINE = "021ab0ac";
