@@ -116,10 +116,50 @@ const scene = fc.record({
 type Scene = typeof scene extends fc.Arbitrary<infer T> ? T : never;
 type HandlerRun = Scene["runs"][number];
 
+const REFUSAL: Scene["onError"] = { status: 408, retryAfter: false };
+const SUCCESS: HandlerRun = {
+  answer: { status: 200, retryAfter: false },
+  how: "c.json",
+  durationMs: 0,
+  streamMs: 300,
+};
+const PLAIN_SCENE: Scene = {
+  before: [],
+  between: [],
+  after: [],
+  shape: "plain",
+  onError: REFUSAL,
+  onErrorSetsStatus: false,
+  callerLeaves: false,
+  locked: false,
+  lockComesFirst: false,
+  lockTimeoutMs: undefined,
+  timeoutMs: undefined,
+  waitMs: 0,
+  runs: [SUCCESS, SUCCESS],
+  gapsMs: [0, 700],
+};
+/** Scenes that few seeds generate. */
+const RARE_SCENES: Scene[] = [
+  // A 503 releases the key even without Retry-After.
+  { ...PLAIN_SCENE, runs: [{ ...SUCCESS, answer: { status: 503, retryAfter: false } }, SUCCESS] },
+  // A race swallows the 504 that `idempotency` throws while it's reading the handler's body.
+  {
+    ...PLAIN_SCENE,
+    shape: "combined",
+    before: [{ kind: "slow before", answer: REFUSAL }],
+    between: [{ kind: "a race with c.status", answer: REFUSAL }],
+    locked: true,
+    lockComesFirst: true,
+    timeoutMs: TIMEOUT_MS,
+    runs: [{ ...SUCCESS, how: "streams much, with stream()", streamMs: 3000 }, SUCCESS],
+  },
+];
+
 /** Whether the docs say this response releases the key. Only the handler knows what it did. */
 function saysNothingWasDone({ answer: { status, retryAfter }, how }: HandlerRun): boolean {
   if (how === "throws an Error" || how === "c.json without a status" || status < 400) return false;
-  return retryAfter || [401, 408, 409, 429].includes(status);
+  return retryAfter || [401, 408, 409, 429, 503].includes(status);
 }
 
 function respond(
@@ -149,6 +189,17 @@ function respond(
   });
 }
 
+/**
+ * Hono's `next()` resolves to the context. If middleware returns that while the request has no response, Hono uses it
+ * as the response instead of reporting an error. A request has none if a race inside `every()` swallows our 504.
+ */
+function returnOnlyResponses(middleware: MiddlewareHandler): MiddlewareHandler {
+  return async (c, next) => {
+    const result = await middleware(c, next);
+    return result instanceof Response ? result : undefined;
+  };
+}
+
 function createApp(
   drawn: Scene,
   store: Store,
@@ -156,7 +207,8 @@ function createApp(
   handler: Handler,
   guard: MiddlewareHandler | undefined,
 ): Hono {
-  const create = (list: Scene["before"]) => list.map(({ kind, answer }) => OTHERS[kind](answer));
+  const create = (list: Scene["before"]) =>
+    list.map(({ kind, answer }) => returnOnlyResponses(OTHERS[kind](answer)));
   const limit = drawn.lockTimeoutMs === undefined ? {} : { timeoutMs: drawn.lockTimeoutMs };
   const lock = lockRoute(name, { store, waitMs: drawn.waitMs, maxHoldMs: 10_000, ...limit });
   const ours = [...(guard ? [guard] : []), ...create(drawn.between), ...(drawn.locked ? [lock] : [])];
@@ -255,7 +307,8 @@ onEveryEngine("idempotency() and lockRoute() in randomly generated Hono apps", (
       expect(effects).toBeLessThanOrEqual(1);
       if (runs > 1) repeated++;
     });
-    await fc.assert(property, { numRuns });
+    const examples = RARE_SCENES.map((drawn): [Scene] => [drawn]);
+    await fc.assert(property, { numRuns: numRuns + examples.length, examples });
     // Check that keys get released, because never rerunning the handler would also pass.
     expect(repeated).toBeGreaterThanOrEqual(Math.floor(numRuns / 20));
   });

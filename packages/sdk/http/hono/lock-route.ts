@@ -157,7 +157,9 @@ async function handleUnderLock(
 ): Promise<void> {
   let handlerTracker: HandlerTracker;
   try {
-    handlerTracker = await startCallback(lease, () => trackHandler(c, next));
+    handlerTracker = await startCallback(lease, () =>
+      trackHandler(c, next, ({ mayStillRun }) => mayStillRun && !lease.signal.aborted),
+    );
   } catch (error) {
     await release();
     throw refusalBeforeHandler(toHttpProblem(error, "held"));

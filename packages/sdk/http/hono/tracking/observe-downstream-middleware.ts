@@ -23,6 +23,8 @@ export interface StepObserver {
   open(middlewareCall?: StepRun): () => void;
   /** Whether an intermediate middleware responded while the handler was still running. */
   hasRespondedEarly(): boolean;
+  /** False if the next step must be skipped because its lock or key is gone. */
+  canStartStep(): boolean;
 }
 
 const wrappedEntries = new WeakSet<RouterEntry>();
@@ -54,9 +56,16 @@ async function runStep(c: Context, [stepHandler, { handler }]: RouterEntry, next
   const activeObservers = observersByContext.get(c) ?? [];
   const middlewareCall = beginStepRun(c, describeStep(c));
   const errorBeforeStep = c.error;
-  const isInMountedApp = "__COMPOSED_HANDLER" in handler;
-  const callStep = (stepNext: Next) =>
-    isInMountedApp ? runMountedStep(c, stepHandler, stepNext, middlewareCall) : stepHandler(c, stepNext);
+  const canStart = activeObservers.every((observer) => observer.canStartStep());
+  const isInMountedApp = canStart && "__COMPOSED_HANDLER" in handler;
+
+  function callStep(stepNext: Next): unknown {
+    // The client gets the timeout's response. This one tells any other observer that nothing was done.
+    if (!canStart) return new Response(null, { status: 408 });
+    return isInMountedApp
+      ? runMountedStep(c, stepHandler, stepNext, middlewareCall)
+      : stepHandler(c, stepNext);
+  }
 
   async function withObservers<T>(fn: () => Promise<T>, startedMiddlewareCall?: StepRun): Promise<T> {
     const closeCallbacks = activeObservers.map((observer) => observer.open(startedMiddlewareCall));

@@ -10,6 +10,8 @@ export interface Step {
 }
 
 export interface StepRun extends Step {
+  /** Whether the step is made of multiple parts, as with `every()`. Only the start of each part can be observed. */
+  hasSubsteps: boolean;
   /** Whether the step combines the handler with other steps, as `every()` does. */
   isCombinedStep: boolean;
   /** Whether Retry-After was set before the step started. Hono copies that header into the step's response. */
@@ -28,11 +30,13 @@ export type ResponseHead = Pick<Response, "status" | "headers">;
 export function beginStepRun(c: Context, step: Step): StepRun {
   const middlewareCall = {
     ...step,
+    hasSubsteps: false,
     isCombinedStep: false,
     inheritsRetryAfter: hasRetryAfter(c),
     isLateResponse: false,
   };
   onSubstepStart(c, () => {
+    middlewareCall.hasSubsteps = true;
     middlewareCall.isCombinedStep = step.isLastInRoute;
   });
   return middlewareCall;

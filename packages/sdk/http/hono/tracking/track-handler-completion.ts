@@ -47,7 +47,12 @@ export interface HandlerOutcome {
   readonly isResponseHidden: boolean;
 }
 
-export function trackHandler(c: Context, next: Next): HandlerTracker {
+/** @param isStillProtected - Whether the lock or key is still held, though the work seemed to end with this outcome. */
+export function trackHandler(
+  c: Context,
+  next: Next,
+  isStillProtected: (outcome: HandlerOutcome) => boolean,
+): HandlerTracker {
   const handlerEnded = withResolvers<HandlerOutcome>();
   const respondedEarly = withResolvers();
   /**
@@ -59,11 +64,21 @@ export function trackHandler(c: Context, next: Next): HandlerTracker {
   let pendingCallCount = 0;
   let hasRespondedEarly = false;
   let hasRejected = false;
+  let outcome: HandlerOutcome | undefined;
 
   // Until a later step starts, the current step is the innermost one. It includes any code that's combined with this
   // middleware, for example with `every()`. If no step follows, that combined code is the handler.
-  let innermostStep = observeDownstreamSteps(c, { open, hasRespondedEarly: () => hasRespondedEarly });
+  let innermostStep = observeDownstreamSteps(c, {
+    open,
+    canStartStep,
+    hasRespondedEarly: () => hasRespondedEarly,
+  });
   const firstStep = innermostStep;
+
+  /** A timeout inside `every()` ends the step, but a later part of it may still be running, and then call `next`. */
+  function canStartStep(): boolean {
+    return !outcome || !innermostStep.hasSubsteps || isStillProtected(outcome);
+  }
 
   function open(middlewareCall?: StepRun): () => void {
     innermostStep = middlewareCall ?? innermostStep;
@@ -89,7 +104,7 @@ export function trackHandler(c: Context, next: Next): HandlerTracker {
     pendingCallCount--;
     if (pendingCallCount > 0) return;
     const { response, failure, isLastInRoute, isLateResponse, isCombinedStep, thrown } = innermostStep;
-    handlerEnded.resolve({
+    outcome ??= {
       handlerResponse: response,
       handlerFailure: failure,
       error: thrown?.error,
@@ -97,7 +112,8 @@ export function trackHandler(c: Context, next: Next): HandlerTracker {
       hasRejected,
       mayStillRun: isCombinedStep && isHttpException(thrown?.error),
       isResponseHidden: isLastInRoute && !response && !thrown,
-    });
+    };
+    handlerEnded.resolve(outcome);
   }
 
   async function callNext(): Promise<void> {

@@ -1,0 +1,96 @@
+import { type Context, type Handler, Hono, type MiddlewareHandler } from "hono";
+import { every } from "hono/combine";
+import { HTTPException } from "hono/http-exception";
+import { timeout } from "hono/timeout";
+import { describe, expect, it, vi } from "vitest";
+import { restStore } from "../../packages/sdk/core/index.ts";
+import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
+import { gate } from "../support/event-order.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { headersForAnn } from "./payment-app.ts";
+
+// Tests middleware that calls `next` after a timeout in the same `every()` has responded.
+
+type Layout = (
+  ours: MiddlewareHandler,
+  limit: MiddlewareHandler,
+  slow: MiddlewareHandler,
+) => MiddlewareHandler[];
+
+const LAYOUTS: Record<string, Layout> = {
+  "inside every()": (ours, limit, slow) => [every(ours, limit, slow)],
+  "before every()": (ours, limit, slow) => [ours, every(limit, slow)],
+  "before a nested every()": (ours, limit, slow) => [every(ours, every(limit, slow))],
+};
+
+const throwAfterTimeout = (status: 408 | 504) => timeout(500, () => new HTTPException(status));
+const return408AfterTimeout: MiddlewareHandler = (_, next) =>
+  Promise.race([
+    next(),
+    new Promise<Response>((resolve) => setTimeout(resolve, 500, new Response(null, { status: 408 }))),
+  ]);
+
+/** Sends a request whose slow middleware continues only after the response, and then retries it. */
+async function timeOutThenRetry(
+  createSteps: (slow: MiddlewareHandler) => MiddlewareHandler[],
+  isMounted = false,
+) {
+  const [responded, continued] = [gate(), gate()];
+  const slow: MiddlewareHandler = (_, next) => responded.opened.then(next).finally(continued.open);
+  const pay = vi.fn((c: Context) => c.text("paid"));
+  const routes = new Hono().onError((error) => (error as HTTPException).getResponse());
+  routes.post("/pay", ...([...createSteps(slow), pay] as unknown as [Handler]));
+  const app = isMounted ? new Hono().route("/", routes) : routes;
+  const request = { method: "POST", headers: headersForAnn() };
+  const first = await app.request("/pay", request);
+  responded.open();
+  await continued.opened;
+  const lateRuns = pay.mock.calls.length;
+  const retry = await app.request("/pay", request);
+  return { first: first.status, lateRuns, retry: retry.status, runs: pay.mock.calls.length };
+}
+
+onEveryEngine("a timeout inside Hono's every()", (fixture) => {
+  const options = () => ({ store: restStore({ url: fixture.gateway.url, token: TOKEN }), waitMs: 5000 });
+  const lock = () => lockRoute(fixture.name(), options()) as MiddlewareHandler;
+  const guard = () => idempotency(options()) as MiddlewareHandler;
+  const ONLY_RETRY_RUNS = { first: 408, lateRuns: 0, retry: 200, runs: 1 };
+
+  describe.each(Object.entries(LAYOUTS))("with our middleware %s", (_, layout) => {
+    describe.each([
+      ["throws", throwAfterTimeout(408), false],
+      ["throws in a mounted app", throwAfterTimeout(408), true],
+      ["returns a response", return408AfterTimeout, false],
+    ])("if the timeout %s", (_, limit, isMounted) => {
+      it.each([
+        ["lock", lock],
+        ["idempotency key", guard],
+      ])("the handler doesn't start after its %s is released", async (_, create) => {
+        expect(await timeOutThenRetry((slow) => layout(create(), limit, slow), isMounted)).toEqual(
+          ONLY_RETRY_RUNS,
+        );
+      });
+    });
+
+    it("the handler still starts if its idempotency key wasn't released", async () => {
+      const result = await timeOutThenRetry((slow) => layout(guard(), throwAfterTimeout(504), slow));
+      expect(result).toMatchObject({ first: 504, lateRuns: 1, runs: 1 });
+    });
+  });
+
+  it("a lock acquired after the idempotency key was released is freed for the retry", async () => {
+    const result = await timeOutThenRetry((slow) => [every(guard(), throwAfterTimeout(408), slow, lock())]);
+    expect(result).toEqual(ONLY_RETRY_RUNS);
+  });
+
+  it("without every(), middleware can respond first and start the handler later", async () => {
+    const result = await timeOutThenRetry((slow) => [
+      lock(),
+      async (c, next) => {
+        void slow(c, next);
+        return c.text("accepted", 202);
+      },
+    ]);
+    expect(result).toMatchObject({ first: 202, lateRuns: 1 });
+  });
+});
