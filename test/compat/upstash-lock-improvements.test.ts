@@ -44,6 +44,27 @@ onEveryEngine("improvements over the original @upstash/lock", (f) => {
     await away(() => lock.release());
   });
 
+  it.each([
+    ["unavailable", { retry: { attempts: 50, delay: 200 } }],
+    ["invalid-argument", { lease: 0 }],
+  ])(
+    "a caller whose acquire() throws %s can't release the holder's lease on a shared instance",
+    async (code, config) => {
+      const id = f.name();
+      const shared = lockOf(id, { lease: 60_000 });
+      expect(await shared.acquire()).toBe(true);
+      const failure = shared.acquire(config).catch((error: unknown) => error);
+      if (code === "unavailable") {
+        await vi.waitFor(async () => expect((await f.client().locks.inspect(id)).waiting).toBe(1));
+        f.gateway.faults.inject({ action: "drop-request", times: Number.POSITIVE_INFINITY });
+      }
+      expect(await failure).toMatchObject({ code });
+      f.gateway.faults.clear();
+      expect(await shared.release()).toBe(false);
+      expect(await lockOf(id).acquire()).toBe(false);
+    },
+  );
+
   it("extend() has millisecond precision, and applies only once if its reply is lost", async () => {
     const id = f.name();
     const lock = lockOf(id);

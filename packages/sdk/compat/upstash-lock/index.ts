@@ -97,33 +97,34 @@ export class Lock {
   }
 
   /**
-   * Waits in the queue and acquires the lock.
+   * Waits in the queue and acquires the lock. If that fails, this instance forgets any lease it holds, leaving it to
+   * expire.
    *
-   * @returns false if the lock stayed held. This instance then forgets any lease it holds, leaving it to expire.
+   * @returns false if the lock stayed held.
    * @throws HoldfastError `unavailable` if the database doesn't respond, so `false` always means the lock was held.
    */
   async acquire(config: LockAcquireConfig = {}): Promise<boolean> {
-    checkKnown(config, ["lease", "retry", "uuid"], "acquire option");
-    const { lease: ttlMs, attempts, delay } = parseSettings(config, this.#settings);
-    const waitMs = totalRetryMs(attempts - 1, delay);
-    const acquire = (waitMs: number) => this.#locks.acquire(toLockName(this.id), { ttlMs, waitMs });
     try {
+      checkKnown(config, ["lease", "retry", "uuid"], "acquire option");
+      const { lease: ttlMs, attempts, delay } = parseSettings(config, this.#settings);
+      const waitMs = totalRetryMs(attempts - 1, delay);
+      const acquire = (waitMs: number) => this.#locks.acquire(toLockName(this.id), { ttlMs, waitMs });
       this.#lease = await withRetries(() => tryThenWait(acquire, waitMs));
+      this.#expiresAt = Date.now() + ttlMs;
+      return true;
     } catch (error) {
-      if (!hasCode(error, "timeout")) throw error;
-      // Forget the lease, as the original does. If callers share this instance, a caller that failed to acquire the
-      // lock could otherwise release the holder's lease.
+      // If callers share this instance, a caller that failed to acquire the lock could otherwise release the holder's
+      // lease.
       this.#lease = undefined;
-      return false;
+      if (hasCode(error, "timeout")) return false;
+      throw error;
     }
-    this.#expiresAt = Date.now() + ttlMs;
-    return true;
   }
 
   /**
    * Releases the lock from this instance's latest `acquire`.
    *
-   * @returns false if the lock had already ended or that `acquire` returned false.
+   * @returns false if the lock had already ended or that `acquire` failed.
    * @throws HoldfastError `unavailable` if the database doesn't respond. The release continues in the background.
    */
   async release(): Promise<boolean> {
