@@ -1,3 +1,4 @@
+import { json } from "node:stream/consumers";
 import type { Hono } from "hono";
 import { expect, test, vi } from "vitest";
 import { createClient } from "../../packages/sdk/client/index.ts";
@@ -207,4 +208,29 @@ test("the service sends every Redis command argument as a string", async () => {
   const { received } = srh();
   expect(received.map(([name]) => String(name).toUpperCase())).toContain("PEXPIRE");
   expect(received.filter((command) => command.some((part) => typeof part !== "string"))).toEqual([]);
+});
+
+test.each([
+  [400, "LOADING Redis is loading the dataset in memory", "unavailable"],
+  [400, "BUSY Redis is busy running a script", "unavailable"],
+  [400, "MASTERDOWN Link with MASTER is down", "unavailable"],
+  [400, "dial tcp 127.0.0.1:6379: connect: connection refused", "unavailable"],
+  [400, "ERR max number of clients reached", "unavailable"],
+  [429, "Too many requests", "unavailable"],
+  [429, "ERR max requests limit exceeded", "refused"],
+  [400, "READONLY You can't write against a read only replica.", "refused"],
+  [401, "Invalid token", "refused"],
+  [400, "WRONGPASS invalid password", "misconfigured"],
+])("if the database returns %i with %j, requests fail as %s", async (status, error, code) => {
+  const headers = await createReaderHeaders(startService().service, "a");
+  await using server = await serve(async (request, response) => {
+    const commands = (await json(request)) as unknown[];
+    // Redis's own errors come back for each command in a pipeline.
+    const isPerCommand = status === 400 && request.url === "/pipeline";
+    response.writeHead(isPerCommand ? 200 : status, { "content-type": "application/json" });
+    response.end(JSON.stringify(isPerCommand ? commands.map(() => ({ error })) : { error }));
+  });
+  const { app } = startService(server.url);
+  expectProblem(await send(app, "GET", "/v1/locks/a", { headers }), 503, code);
+  expectProblem(await send(app, "POST", "/v1/keys", NEW_KEY), 503, code);
 });

@@ -165,6 +165,12 @@ export function isProxyError(errorLine: string): boolean {
   return !/^[A-Z]+( |$)/.test(errorLine) && !classifyServerError(errorLine);
 }
 
+/** Whether `serverError` reports an error from Redis as `unavailable`. Only its HTTP status can classify a proxy's. */
+export function isUnavailableError(errorLine: string): boolean {
+  const rule = classifyServerError(errorLine);
+  return rule ? rule.code === "unavailable" : !isProxyError(errorLine);
+}
+
 export function findRefusalReason(errorLine: string): RefusalReason | undefined {
   return classifyServerError(errorLine)?.reason;
 }

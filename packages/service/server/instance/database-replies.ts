@@ -2,6 +2,7 @@ import { systemClock } from "@holdfast/sdk";
 import {
   findRefusalReason,
   isDatabaseStoppedError,
+  isUnavailableError,
   raceTimeout,
   withExplanation,
 } from "@holdfast/sdk/internal";
@@ -64,19 +65,21 @@ export function databaseProblem(error: unknown): Problem {
   if (error instanceof Problem) return error;
   const { name, message } = error instanceof Error ? error : new Error("not an Error");
   if (name !== "UpstashError") return new DatabaseUnavailable();
-  // The client adds this prefix to an error in a pipeline.
-  if (isDatabaseStoppedError(message.replace(/^Command \d+ \[.*?\] failed: /, "")))
+  // The client names the command before an error in a pipeline, and quotes it after any other error.
+  const errorLine = message.replace(/^Command \d+ \[.*?\] failed: |, command was: .*/gs, "");
+  if (isDatabaseStoppedError(errorLine))
     return new DatabaseUnavailable("Upstash has temporarily rate-limited it");
-  if (/^(?:WRONGPASS|NOAUTH|Unauthorized)/i.test(message))
+  if (/^(?:WRONGPASS|NOAUTH|Unauthorized)/i.test(errorLine))
     return misconfigured(`the database rejected ${OPTION_NAMES.token}.`);
   // Keep only the plain words at the start of the message, such as "ERR max requests limit exceeded". Drop any values
   // that follow.
-  const [summary = ""] = /^[A-Z]+ [A-Za-z ,-]*[A-Za-z](?=[^\w]|$)/.exec(message) ?? [];
+  const [summary = ""] = /^[A-Z]+ [A-Za-z ,-]*[A-Za-z](?=[^\w]|$)/.exec(errorLine) ?? [];
+  if (isUnavailableError(errorLine)) return new DatabaseUnavailable(summary);
   return new Problem(
     "refused",
     `The database rejected a command from this service${summary && `: ${summary}`}.`,
     {
-      members: { reason: findRefusalReason(message) },
+      members: { reason: findRefusalReason(errorLine) },
     },
   );
 }

@@ -97,5 +97,5 @@ async function explainFailure(
     return new DatabaseUnavailable(describeFetchError(error, url, token, JSON.stringify(body)));
   const [errorLine = ""] = error.message.split(", command was: ", 1);
   const status = await findStatus(errorLine, AbortSignal.timeout(DATABASE_TIMEOUT_MS));
-  return status && status >= 500 ? new DatabaseUnavailable(`HTTP ${status}`) : error;
+  return status ? new DatabaseUnavailable(`HTTP ${status}`) : error;
 }
