@@ -70,8 +70,9 @@ export async function startServer(options: ServerOptions): Promise<RunningServer
   const server = createAdaptorServer({
     async fetch(request, bindings) {
       const response = await app.fetch(request, bindings, executionContext);
-      if (response.headers.get("content-type")?.startsWith("text/event-stream")) {
-        const { outgoing } = bindings as HttpBindings;
+      const { outgoing } = bindings as HttpBindings;
+      // If the client has already disconnected, no `close` event will remove the response from the set.
+      if (!outgoing.closed && response.headers.get("content-type")?.startsWith("text/event-stream")) {
         openEventStreams.add(outgoing);
         outgoing.once("close", () => openEventStreams.delete(outgoing));
       }
