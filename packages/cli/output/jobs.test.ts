@@ -1,4 +1,5 @@
-import type { JobStatus } from "@holdfast/sdk/cron";
+import { createCron, type JobStatus } from "@holdfast/sdk/cron";
+import { memoryStore } from "@holdfast/sdk/memory";
 import { expect, it } from "vitest";
 import { formatJobs, jobToJson } from "./jobs.ts";
 
@@ -23,5 +24,25 @@ it.each([
     };
     expect(formatJobs([job]).split("\n")[1]?.split(/ +/)[1]).toBe(shown);
     expect(jobToJson(job)).toMatchObject({ state, overdue: true });
+  },
+);
+
+it.each([
+  ["tuesday (skipped)", "tuesday", "during"],
+  ["tuesday (skipped)", "tuesday", "right after"],
+  ["monday", "monday", "during"],
+  ["monday", "monday", "right after"],
+])(
+  "the latest occurrence is listed as %j if %s is delivered %s monday's run",
+  async (shown, occurrence, when) => {
+    const cron = createCron({ store: memoryStore() });
+    const options = { job: "report", lockAtLeastForMs: 60_000 };
+    const deliver = () => cron.run({ ...options, occurrence }, () => {});
+    await cron.run({ ...options, occurrence: "monday" }, async () => {
+      if (when === "during") await deliver();
+    });
+    if (when !== "during") await deliver();
+    const [, row] = formatJobs((await cron.status()).jobs).split("\n");
+    expect(row?.split(/ {2,}/).slice(1, 3)).toEqual(["succeeded", shown]);
   },
 );

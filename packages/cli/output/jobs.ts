@@ -53,10 +53,16 @@ export function formatJobs(jobs: readonly JobStatus[]): string {
     job,
     // Show a failed or abandoned state even if the job is overdue, because "OVERDUE" would wrongly blame the scheduler.
     overdue && state !== "failed" && state !== "abandoned" ? "OVERDUE" : (state ?? "-"),
-    latest?.occurrence ?? "-",
+    latest ? formatLatestOccurrence(latest) : "-",
     lastSucceededAt?.toISOString() ?? "-",
     nextAt?.toISOString() ?? "-",
     schedule === null ? "-" : timeZone === "UTC" ? schedule : `${schedule} ${timeZone}`,
   ]);
   return formatTable(["JOB", "STATE", "LATEST", "LAST SUCCESS", "NEXT", "SCHEDULE"], rows);
+}
+
+/** A job's state comes from the last run that started, so it doesn't describe an occurrence that was skipped. */
+function formatLatestOccurrence({ occurrence, state, why }: RunRecord): string {
+  const isDuplicateDelivery = why === "succeeded" || why === "running";
+  return state === "skipped" && !isDuplicateDelivery ? `${occurrence} (skipped)` : occurrence;
 }
