@@ -24,6 +24,7 @@ onRealEngine("holdfast lock when the lock is lost", (fixture) => {
       const { code, out, err } = await held.ended;
       expect(Number(sign.exec(out)?.[1])).toBeLessThan(next.fence / 1000);
       expect(code).toBe(LOST);
+      expect(err).toContain("the lock couldn't be renewed in time; stopping the command.");
       expect(err).toContain("the lock was lost; the command exited with code");
       await next.release();
     });
@@ -37,15 +38,25 @@ onRealEngine("holdfast lock when the lock is lost", (fixture) => {
     const held = cli.start(["lock", name, "--ttl", "6s", "--grace", "2s", "--", ...command]);
     await held.waitForOutput(/(ready\n){3}/);
     await fixture.client().locks.forceRelease(name);
-    const { code, out } = await held.ended;
+    const { code, out, err } = await held.ended;
     expect(code).toBe(LOST);
+    expect(err).toContain("the lock was lost; stopping the command.");
     expect(out.match(/told .*/g)?.sort()).toEqual(["told child", "told parent", "told session"]);
   });
 
-  it("stops the command and exits with code 75 after --max-hold", async () => {
-    const command = ["--ttl", "2s", "--max-hold", "2s", "--", "sleep", "10"];
-    expect((await cli.run(["lock", fixture.name(), ...command])).code).toBe(LOST);
-  });
+  it.each([
+    ["2s", "2s"],
+    ["7s", "6s"],
+  ])(
+    "stops the command, names the flag, and exits with code 75 after --max-hold %s with --ttl %s",
+    async (limit, ttl) => {
+      const command = ["--ttl", ttl, "--max-hold", limit, "--", "sleep", "30"];
+      const { code, err } = await cli.run(["lock", fixture.name(), ...command]);
+      expect(code).toBe(LOST);
+      expect(err).toContain("the --max-hold time limit is almost up; stopping the command.");
+      expect(err).not.toMatch(/lost|renewed/);
+    },
+  );
 
   it("lowers the default --ttl to fit --max-hold, but rejects an explicit --ttl that is longer", async () => {
     const run = (...flags: string[]) => cli.run(["lock", fixture.name(), ...flags, "--", "sleep", "10"]);

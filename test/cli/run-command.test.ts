@@ -135,6 +135,7 @@ onRealEngine("holdfast run", (fixture) => {
   it("stops the command and exits with code 75 after --at-most", async () => {
     const { code, err } = await cli.run([...run(fixture.name()), "--at-most", "3s", "--", "sleep", "30"]);
     expect(code).toBe(75);
+    expect(err).toContain("the --at-most time limit is almost up; stopping the command.");
     expect(err).toContain("the run was stopped; the command exited with code 143");
   });
 

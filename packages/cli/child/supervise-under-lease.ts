@@ -7,11 +7,20 @@ import { startWatchdog } from "./orphan-watchdog.ts";
 import type { ProcessScope } from "./process-tree.ts";
 import { type SignalListener, Signalled } from "./signal-listener.ts";
 import { isAttachedToTerminal, type RunningChild, sendSignal, startChild } from "./start-child.ts";
+import { describeStopCause, findStopCause, type StopCause } from "./stop-cause.ts";
 
 export interface HeldLease {
   readonly lease: Lease;
   /** Aborts when the command must stop, whether from a lost lease or another reason. */
   readonly signal: AbortSignal;
+}
+
+/** The parts of the stop messages that differ between `lock` and `run`. */
+export interface StopWording {
+  /** The flag that sets the time limit. */
+  readonly limitFlag: string;
+  /** Returns the start of the final error message. */
+  summarize(cause: StopCause): string;
 }
 
 export interface CommandResult {
@@ -30,7 +39,6 @@ const MAX_STOP_MARGIN_MS = 250;
  * which happens if renewals fail or the lease nears its time limit. Sends SIGKILL `graceMs` later. This keeps the
  * command from outliving its lease even if the server doesn't respond.
  *
- * @param lostMessage - Describes the loss in the error message.
  * @throws Failure if the command can't start, or if it was stopped because the lease was lost or about to be lost.
  * @throws LockLostError if the lease was lost before the command started.
  * @throws the abort reason if `signalListener.waiting` was aborted before the command started.
@@ -41,7 +49,7 @@ export async function superviseCommand(
   heldLease: HeldLease,
   graceMs: number,
   signalListener: SignalListener,
-  lostMessage: string,
+  { limitFlag, summarize }: StopWording,
 ): Promise<CommandResult> {
   // Extend a short lease now. A legacy lock service grants a waiter only a short lease until its first renewal.
   if (heldLease.lease.remainingMs() <= 2 * graceMs) await heldLease.lease.extend();
@@ -50,12 +58,15 @@ export async function superviseCommand(
   try {
     const child = await startChild(command, watchdog.watch);
     using signalForwarder = forwardSignals(child, signalListener, graceMs);
-    const lossWatcher = watchLeaseLoss(child, heldLease, graceMs);
+    const lossWatcher = watchLeaseLoss(child, heldLease, graceMs, limitFlag);
     const { exitCode, signal } = await child.ended;
     lossWatcher.stop();
-    if (lossWatcher.lost) {
+    if (lossWatcher.cause) {
       await stopRemainingProcesses(child, lossWatcher.killAt(), "all");
-      throw new Failure(EXIT.lost, `${lostMessage}; the command exited with code ${exitCode}.`);
+      throw new Failure(
+        EXIT.lost,
+        `${summarize(lossWatcher.cause)}; the command exited with code ${exitCode}.`,
+      );
     }
     const wasInterrupted = signalForwarder.endRequested;
     if (wasInterrupted) await stopRemainingProcesses(child, performance.now() + graceMs, "group");
@@ -92,10 +103,11 @@ function forwardSignals(child: RunningChild, signalListener: SignalListener, gra
   };
 }
 
-function watchLeaseLoss(child: RunningChild, heldLease: HeldLease, graceMs: number) {
+function watchLeaseLoss(child: RunningChild, heldLease: HeldLease, graceMs: number, limitFlag: string) {
   // Stop the command slightly early, because timers and process exits are delayed on a busy machine.
   const stopMarginMs = Math.min(graceMs / 10, MAX_STOP_MARGIN_MS);
   let killAt: number | undefined;
+  let cause: StopCause | undefined;
   let timer: NodeJS.Timeout | undefined;
   const onLeaseLost = () => {
     if (killAt !== undefined) return;
@@ -107,7 +119,8 @@ function watchLeaseLoss(child: RunningChild, heldLease: HeldLease, graceMs: numb
       child.send("SIGKILL");
       signalAllProcesses(child, "SIGKILL", "all");
     }, graceMs);
-    printMessage("the lock was lost, can't be renewed, or is near its time limit; stopping the command.");
+    cause = findStopCause(heldLease.lease);
+    printMessage(`${describeStopCause(cause, limitFlag)}; stopping the command.`);
     signalAllProcesses(child, "SIGTERM", "all");
   };
   // Each renewal extends the lease, so check the remaining time again.
@@ -120,8 +133,9 @@ function watchLeaseLoss(child: RunningChild, heldLease: HeldLease, graceMs: numb
   checkLease();
   if (heldLease.signal.aborted) onLeaseLost();
   return {
-    get lost() {
-      return killAt !== undefined;
+    /** Why the command was stopped, if it was. */
+    get cause() {
+      return cause;
     },
     /** When to kill the remaining processes, on the monotonic clock. */
     killAt: () => killAt ?? performance.now(),

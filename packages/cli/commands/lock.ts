@@ -47,7 +47,7 @@ holdfast exits with the command's exit code, 128+n if terminated by signal n, or
   1    the lock is held by someone else (change this code with -E)
   64   invalid usage
   69   no response from the database or lock service
-  75   the lock was lost
+  75   the lock was lost, or --max-hold elapsed
   77   access denied
   78   no connection configured
   126  the command can't be executed
@@ -126,13 +126,10 @@ async function runUnderLock(name: string, options: LockOptions, cli: CliContext)
           HOLDFAST_FENCE: String(lease.fence),
         };
         const heldLease = { lease, signal: lease.signal };
-        const result = await superviseCommand(
-          { argv, shell, env },
-          heldLease,
-          graceMs,
-          signalListener,
-          "the lock was lost",
-        );
+        const result = await superviseCommand({ argv, shell, env }, heldLease, graceMs, signalListener, {
+          limitFlag: "--max-hold",
+          summarize: (cause) => (cause === "time-limit" ? "the time limit was reached" : "the lock was lost"),
+        });
         return result.exitCode;
       } finally {
         await releaseOrWarn(lease);
