@@ -1,8 +1,9 @@
-import { readFileSync } from "node:fs";
+import { closeSync, openSync, readSync } from "node:fs";
 import { parse } from "dotenv";
 import { isDedicatedDatabaseVariable, isHoldfastVariable } from "./env-variable-names.ts";
 import { EXIT, Failure } from "./failures-and-exit-codes.ts";
 
+const MAX_FILE_BYTES = 4_000_000;
 const NAME_REGEX_SOURCE = String.raw`[\p{L}\p{M}\p{N}_.-]+`;
 const ANY_NAME_PATTERN = new RegExp(NAME_REGEX_SOURCE, "gu");
 /**
@@ -19,13 +20,14 @@ const ASSIGNED_NAME_PATTERN = new RegExp(
  * Reads variables from a `--connection` file. Uses dotenv because Node's built-in parser drops the line after an
  * indented comment.
  *
- * @throws Failure if the file is unreadable, or if it has a Holdfast setting that can't be parsed. Skipping the setting
- * wouldn't be safe. For example, without its namespace, the command would acquire a different lock than other clients.
+ * @throws Failure if the file is unreadable or too large, or if it has a Holdfast setting that can't be parsed.
+ * Skipping the setting wouldn't be safe. For example, without its namespace, the command would acquire a different lock
+ * than other clients.
  */
 export function readConnectionFile(file: string): Record<string, string> {
-  let text: string;
+  let bytes: Uint8Array;
   try {
-    text = readText(file);
+    bytes = readAtMost(file, MAX_FILE_BYTES + 1);
   } catch (error) {
     const { code } = error as NodeJS.ErrnoException;
     throw new Failure(
@@ -33,6 +35,12 @@ export function readConnectionFile(file: string): Record<string, string> {
       `--connection: ${JSON.stringify(file)} cannot be read (${code}). Check its path and permissions.`,
     );
   }
+  if (bytes.length > MAX_FILE_BYTES)
+    throw new Failure(
+      EXIT.config,
+      `--connection: ${JSON.stringify(file)} exceeds the ${MAX_FILE_BYTES / 1_000_000} MB limit. Pass a file of NAME=value lines.`,
+    );
+  const text = decodeText(bytes);
   const variables = parseVariables(text);
   for (const [i, line] of text.split("\n").entries()) {
     const name = findSettingName(line);
@@ -84,9 +92,24 @@ function wasParsed(line: string, name: string, variables: Record<string, string>
   return lineValue !== undefined && !/^["'`]/.test(lineValue) && variables[name] !== undefined;
 }
 
-/** Reads a UTF-8 or UTF-16 file, with an optional byte-order mark and any line endings. */
-function readText(file: string): string {
-  const bytes = readFileSync(file);
+/** Checking the size first wouldn't work for a pipe or device, which doesn't have one. */
+function readAtMost(file: string, maxBytes: number): Uint8Array {
+  const bytes = new Uint8Array(maxBytes);
+  const descriptor = openSync(file, "r");
+  try {
+    let length = 0;
+    for (;;) {
+      const bytesRead = readSync(descriptor, bytes, length, maxBytes - length, null);
+      if (bytesRead === 0) return bytes.subarray(0, length);
+      length += bytesRead;
+    }
+  } finally {
+    closeSync(descriptor);
+  }
+}
+
+/** Decodes UTF-8 or UTF-16, with an optional byte-order mark and any line endings. */
+function decodeText(bytes: Uint8Array): string {
   // The decoder strips the byte-order mark. Invalid UTF-8 becomes U+FFFD, which validation rejects.
   return new TextDecoder(detectEncoding(bytes)).decode(bytes).replaceAll(/\r\n?/g, "\n");
 }

@@ -36,6 +36,13 @@ it("an env file's UPSTASH_REDIS_URL is accepted if it's an https: URL, but not a
   await expect(read(lines("rediss://eu1.upstash.io"))).rejects.toThrow("contains no connection settings");
 });
 
+it("an env file is accepted up to 4 MB, and rejected above that, even if it never ends", async () => {
+  expect(await read(LINES.padStart(4_000_000, "#"))).toEqual([url, "s3cret"]);
+  await expect(read(LINES.padStart(4_000_001, "#"))).rejects.toThrow("exceeds the 4 MB limit");
+  if (process.platform !== "win32")
+    expect(() => loadEnvironment("/dev/zero")).toThrow("exceeds the 4 MB limit");
+});
+
 describe("database variable names in an env file", () => {
   async function databaseIn(text: string) {
     const file = join(folder, "names.env");

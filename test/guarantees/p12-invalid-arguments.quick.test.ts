@@ -1,4 +1,4 @@
-import { afterEach, expect, it } from "vitest";
+import { afterEach, expect, it, vi } from "vitest";
 import { survey } from "../../packages/sdk/core/commands/index.ts";
 import { createGuard, createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { leaseJson } from "../properties/client-call-fixtures.ts";
@@ -108,4 +108,16 @@ it.each<[text: RegExp, call: () => unknown]>([
   [/owner/, () => locks.adopt({ ...leaseJson, owner: undefined })],
 ])("P12 a synchronous call throws on invalid arguments without sending a request: %s", (text, call) => {
   expectUsageThrow(call, text);
+});
+
+it.each([
+  ["a long string", "x".repeat(1_000_000)],
+  ["a long key", { ["x".repeat(1_000_000)]: 1 }],
+  ["a long array", new Array(1_000_000)],
+  ["binary data", new Uint8Array(1_000_000)],
+])("P12 rejects metadata with %s without serializing the rest of it", async (_, large) => {
+  const toJSON = vi.fn();
+  const metadata = bad([large, { toJSON }]);
+  await expectUsageRejection(() => locks.acquire("name", { metadata }), /metadata .* 1024 characters/);
+  expect(toJSON).not.toHaveBeenCalled();
 });

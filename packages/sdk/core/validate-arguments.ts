@@ -43,6 +43,9 @@ export function checkFlag(name: string, value: unknown): boolean {
   return value;
 }
 
+/** Serializing stops at this estimated length. It's far above the limit, so the estimate doesn't have to be exact. */
+const MAX_ESTIMATED_LENGTH = 100_000;
+
 /**
  * Encodes metadata as JSON; `undefined` becomes "".
  *
@@ -51,12 +54,20 @@ export function checkFlag(name: string, value: unknown): boolean {
 export function checkMetadata(metadata: unknown): string {
   if (metadata === undefined) return "";
   let json: string | undefined;
+  let estimatedLength = 0;
   try {
-    json = JSON.stringify(metadata);
+    json = JSON.stringify(metadata, (key, value: unknown) => {
+      estimatedLength +=
+        key.length + (typeof value === "string" || value instanceof Uint8Array ? value.length : 1);
+      if (estimatedLength > MAX_ESTIMATED_LENGTH) throw new RangeError();
+      return value;
+    });
   } catch {}
+  if ((json?.length ?? estimatedLength) > MAX_METADATA_LENGTH)
+    throw invalid(
+      `metadata must be at most ${MAX_METADATA_LENGTH} characters of JSON${json ? `, not ${json.length}` : ""}.`,
+    );
   if (json === undefined) throw invalid("metadata must be a JSON value.");
-  if (json.length > MAX_METADATA_LENGTH)
-    throw invalid(`metadata must be at most ${MAX_METADATA_LENGTH} characters of JSON, not ${json.length}.`);
   return json;
 }
 

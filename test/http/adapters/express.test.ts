@@ -348,4 +348,11 @@ describe("idempotent() in Express", () => {
       "413 body-too-large",
     ]);
   });
+
+  it("returns 413 and leaves the key unused if the parsed body is nested too deeply to compare", async () => {
+    const { send } = await start((_request, response) => void response.send("paid"));
+    const headers = headersForAnn();
+    const sendNested = (depth: number) => send({ headers, body: "[".repeat(depth) + "]".repeat(depth) });
+    expect([await sendNested(50_000), await sendNested(500)]).toEqual(["413 body-too-large", "200 paid"]);
+  });
 });

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { invalid } from "../../core/errors.ts";
+import { Problem } from "../problem-details.ts";
 import {
   type BodyLimits,
   bodyTooLargeProblem,
@@ -101,7 +102,13 @@ function bodyToText(parsedBody: unknown): string {
   if (typeof parsedBody === "string") return parsedBody;
   try {
     return toJson(parsedBody) ?? "";
-  } catch {
+  } catch (error) {
+    // `JSON.parse` accepts any depth, but `JSON.stringify` overflows the stack.
+    if (error instanceof RangeError)
+      throw new Problem(
+        "body-too-large",
+        "The request body is nested too deeply. Use fewer levels of nesting.",
+      );
     throw invalid(
       "idempotent: the parsed body isn't plain data, so it can't be compared with the first request's. Set " +
         'compareBody to false or, if you use @fastify/multipart, set attachFieldsToBody to "keyValues".',
