@@ -12,6 +12,7 @@ import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { TOKEN } from "../support/fixture.ts";
 import { clearBeforeRetry } from "../support/flush-database-before-retry.ts";
 import { type CliProcess, setupCli } from "./cli.ts";
+import { cpuTimeMs, listDescendants, memoryKilobytes } from "./process-usage.ts";
 
 // Tests `holdfast serve`, which runs the lock service and dashboard on Node.
 
@@ -66,9 +67,9 @@ it("holdfast serve uses UPSTASH_REDIS_URL if HOLDFAST_API_KEY is set, and in-mem
 it("holdfast serve with no database generates an API key, starts in under 2 s of CPU time, and leaves no processes behind", async () => {
   const service = serve();
   const url = await ready(service);
-  const engines = childrenOf(service.pid);
+  const engines = listDescendants(service.pid);
   // CPU time is independent of machine load.
-  expect([service.pid, ...engines].map(processorMs).reduce((sum, ms) => sum + ms)).toBeLessThan(2000);
+  expect([service.pid, ...engines].map(cpuTimeMs).reduce((sum, ms) => sum + ms)).toBeLessThan(2000);
 
   const key = /not set; using (\S+) for this run/.exec(service.err())?.[1] ?? "";
   expect((await call(`${url}/v1/locks/a/acquire`, key, {})).status).toBe(200);
@@ -149,8 +150,7 @@ it("holdfast serve uses less than 160 MB of memory under load", async () => {
   const names = Array.from({ length: 50 }, (_, i) => `${url}/v1/locks/small:${i}/acquire`);
   for (let round = 0; round < 10; round++)
     await Promise.all(names.map((name) => call(name, KEY, { waitMs: 200 })));
-  const [, kilobytes] = /^VmHWM:\s+(\d+)/m.exec(readFileSync(`/proc/${service.pid}/status`, "utf8")) ?? [];
-  expect(Number(kilobytes)).toBeLessThan(160_000);
+  expect(memoryKilobytes(service.pid)).toBeLessThan(160_000);
 });
 
 describe("holdfast serve receiving a slow 10 MB upload", () => {
@@ -213,14 +213,3 @@ describe("holdfast serve with invalid settings", () => {
     expect(ended.err).not.toContain(" at ");
   });
 });
-
-function childrenOf(pid: number): number[] {
-  const list = readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").trim();
-  return list === "" ? [] : list.split(" ").map(Number);
-}
-
-/** Returns a process's CPU time in milliseconds. Fields 14 and 15 in proc(5) are in hundredths of a second. */
-function processorMs(pid: number): number {
-  const fields = readFileSync(`/proc/${pid}/stat`, "utf8").split(") ")[1]?.split(" ") ?? [];
-  return (Number(fields[11]) + Number(fields[12])) * 10;
-}
