@@ -59,5 +59,6 @@ async function packAndExtract(): Promise<string> {
 export function userEnvironment(): NodeJS.ProcessEnv {
   const excludedVariables =
     /^(npm_(?!config_(?:cache|registry)$)|VITEST|HOLDFAST_|NODE_ENV$|TEST$|DEV$|PROD$|MODE$|SSR$|BASE_URL$)/i;
-  return Object.fromEntries(Object.entries(process.env).filter(([name]) => !excludedVariables.test(name)));
+  const variables = Object.entries(process.env).filter(([name]) => !excludedVariables.test(name));
+  return { ...Object.fromEntries(variables), NEXT_TELEMETRY_DISABLED: "1" };
 }
