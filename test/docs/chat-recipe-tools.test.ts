@@ -1,0 +1,214 @@
+import {
+  AbstractChat,
+  type ChatState,
+  DefaultChatTransport,
+  isToolUIPart,
+  jsonSchema,
+  simulateReadableStream,
+  type UIMessage,
+} from "ai";
+import { MockLanguageModelV4 } from "ai/test";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { writePageModules } from "./write-snippet-modules.ts";
+
+// Connects the AI SDK's client to the chat guide's module. It answers a tool call by resending the assistant's message.
+
+const { path } = writePageModules(["docs/guides/chat.md"]);
+const INPUT = { seats: 2 };
+const inputSchema = jsonSchema({ type: "object" });
+
+function modelTurn(unified: string, ...parts: object[]) {
+  const finish = { type: "finish", finishReason: { unified }, usage: { inputTokens: {}, outputTokens: {} } };
+  return { stream: simulateReadableStream({ chunks: [...parts, finish] as never[] }) };
+}
+const text = (delta: string) => [
+  { type: "text-start", id: "1" },
+  { type: "text-delta", id: "1", delta },
+  { type: "text-end", id: "1" },
+];
+const callTool = (toolName: string, toolCallId = "call") =>
+  modelTurn("tool-calls", ...text("Checking."), {
+    type: "tool-call",
+    toolCallId,
+    toolName,
+    input: JSON.stringify(INPUT),
+  });
+
+class BrowserChat extends AbstractChat<UIMessage> {
+  constructor(post: (message: UIMessage) => Promise<Response>) {
+    const state: ChatState<UIMessage> = {
+      status: "ready",
+      error: undefined,
+      messages: [],
+      snapshot: (value) => structuredClone(value),
+      pushMessage: (message) => state.messages.push(message),
+      popMessage: () => state.messages.pop(),
+      replaceMessage: (index, message) => state.messages.splice(index, 1, message),
+    };
+    const transport = new DefaultChatTransport({
+      fetch: (_url, init) => post(JSON.parse(String(init?.body)).messages.at(-1)),
+    });
+    super({ state, transport });
+  }
+
+  /** Answers the latest tool call, and returns the message that the client would send. */
+  async respond(approved = true): Promise<UIMessage> {
+    const { approval, toolCallId = "" } = this.lastMessage?.parts.findLast(isToolUIPart) ?? {};
+    if (approval) await this.addToolApprovalResponse({ id: approval.id, approved });
+    else await this.addToolOutput({ tool: "locate", toolCallId, output: "Paris" });
+    return structuredClone(this.lastMessage as UIMessage);
+  }
+}
+
+onEveryEngine("the chat guide's tool calls", (f) => {
+  beforeEach(() => {
+    vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
+    vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
+    vi.spyOn(console, "error").mockImplementation(() => {});
+  });
+  afterEach(() => {
+    vi.unstubAllEnvs();
+    vi.restoreAllMocks();
+  });
+
+  /** Opens a thread whose reply waits for a tool. `book` needs approval, and `locate` runs in the browser. */
+  async function openChat(tool: "book" | "locate") {
+    const { answer, stop } = await import(path("chat.ts"));
+    const doStream = vi
+      .fn(async () => modelTurn("stop", ...text("Done.")))
+      .mockResolvedValueOnce(callTool(tool));
+    const model = new MockLanguageModelV4({ doStream });
+    const execute = vi.fn(async (_input: unknown) => "Table 7");
+    const tools = { book: { inputSchema, needsApproval: true, execute }, locate: { inputSchema } };
+    let saved = "[]";
+    const save = vi.fn(async (all: UIMessage[]) => (saved = JSON.stringify(all)));
+    const thread = { id: f.name(), load: async () => JSON.parse(saved), save };
+    const post = (message: object): Promise<Response> => answer(thread, message, model, tools);
+    async function send(message: object): Promise<number> {
+      const response = await post(message);
+      await response.text();
+      return response.status;
+    }
+    const chat = new BrowserChat(post);
+    await chat.sendMessage({ text: "Book a table." });
+    const prompt = () => JSON.stringify(model.doStreamCalls.at(-1)?.prompt);
+    return { chat, send, doStream, execute, save, prompt, saved: () => saved, stop: () => stop(thread.id) };
+  }
+
+  it.each([
+    ["the user approves a call", "book", true, "Table 7", 1],
+    ["the user denies a call", "book", false, "execution-denied", 0],
+    ["the browser runs a tool", "locate", true, "Paris", 0],
+  ] as const)("continues and saves the reply if %s", async (_, tool, approved, result, runs) => {
+    const { chat, execute, prompt, saved } = await openChat(tool);
+    await chat.respond(approved);
+    await chat.sendMessage();
+    expect(prompt()).toContain(result);
+    expect(execute).toHaveBeenCalledTimes(runs);
+    expect(saved()).toContain("Done.");
+    expect(JSON.parse(saved())).toEqual(chat.messages);
+  });
+
+  it("passes the error to the model if a browser-side tool fails", async () => {
+    const { chat, prompt } = await openChat("locate");
+    await chat.addToolOutput({
+      tool: "locate",
+      toolCallId: "call",
+      state: "output-error",
+      errorText: "No GPS",
+    });
+    await chat.sendMessage();
+    expect(prompt()).toContain("No GPS");
+  });
+
+  it("continues twice if the reply calls a second tool", async () => {
+    const { chat, send, doStream, saved } = await openChat("locate");
+    doStream.mockResolvedValueOnce(callTool("book", "second"));
+    const first = await chat.respond();
+    await chat.sendMessage();
+    expect([await send(first), await send(await chat.respond())]).toEqual([400, 200]);
+    expect(saved()).toMatch(/Paris.*Table 7.*Done/);
+  });
+
+  it("runs the tool once if two tabs approve it", async () => {
+    const { chat, send, execute } = await openChat("book");
+    const approval = await chat.respond();
+    expect((await Promise.all([send(approval), send(approval)])).toSorted()).toEqual([200, 400]);
+    expect(execute).toHaveBeenCalledOnce();
+  });
+
+  it.each([
+    ["an approval", "book", true, 1],
+    ["a denial", "book", false, 0],
+    ["a result", "locate", true, 0],
+  ] as const)(
+    "continues without rerunning the tool if %s is resent after a model error",
+    async (_, tool, approved, runs) => {
+      const { chat, send, doStream, execute, saved } = await openChat(tool);
+      const message = await chat.respond(approved);
+      doStream.mockRejectedValueOnce(new Error("down"));
+      await send(message);
+      expect(await send(message)).toBe(200);
+      expect(saved()).toContain("Done.");
+      expect(execute).toHaveBeenCalledTimes(runs);
+    },
+  );
+
+  it("doesn't rerun an approved tool if its result couldn't be saved", async () => {
+    const { chat, send, execute, save } = await openChat("book");
+    execute.mockImplementationOnce(async () => {
+      save.mockRejectedValueOnce(new Error("disk full"));
+      return "Table 7";
+    });
+    const approval = await chat.respond();
+    await expect(send(approval)).rejects.toThrow("disk full");
+    expect(await send(approval)).toBe(400);
+    expect(execute).toHaveBeenCalledOnce();
+  });
+
+  it("omits an approved call from later prompts if it was stopped before returning", async () => {
+    const { chat, send, execute, prompt, stop } = await openChat("book");
+    execute.mockImplementationOnce(() => stop().then(() => new Promise(() => {})));
+    expect(await send(await chat.respond())).toBe(200);
+    await chat.sendMessage({ text: "Never mind." });
+    expect(prompt()).toContain("Never mind.");
+    expect(prompt()).not.toContain("tool-call");
+  });
+
+  const editParts = ({ parts }: UIMessage, change: object) => ({
+    parts: parts.map((part) => ({ ...part, ...change })),
+  });
+
+  it.each<[string, (message: UIMessage, question?: UIMessage) => object]>([
+    ["has the system role", () => ({ role: "system" })],
+    ["has a new ID", () => ({ id: "new" })],
+    ["has the question's ID", (_, question) => ({ id: question?.id })],
+    ["has no parts", () => ({ parts: undefined })],
+    ["is for another call", (message) => editParts(message, { toolCallId: "other" })],
+    ["leaves the call pending", (message) => editParts(message, { state: "input-available" })],
+  ])("returns 400 and saves nothing if an approval %s", async (_, change) => {
+    const { chat, send, saved } = await openChat("book");
+    const [approval, before] = [await chat.respond(), saved()];
+    expect(await send({ ...approval, ...change(approval, chat.messages[0]) })).toBe(400);
+    expect(saved()).toBe(before);
+    expect(await send(approval)).toBe(200);
+  });
+
+  it("doesn't run the tool if its approval arrives after a newer message", async () => {
+    const { chat, send, execute } = await openChat("book");
+    const approval = await chat.respond();
+    await chat.sendMessage({ text: "Never mind." });
+    expect(await send(approval)).toBe(400);
+    expect(execute).not.toHaveBeenCalled();
+  });
+
+  it("keeps the saved text and tool input if the browser changes them", async () => {
+    const { chat, send, execute, prompt, saved } = await openChat("book");
+    const approval = await chat.respond();
+    const { parts } = editParts(approval, { text: "edited", input: { seats: "edited" } });
+    await send({ ...approval, parts: [...parts, { type: "text", text: "edited" }] });
+    expect(execute).toHaveBeenCalledExactlyOnceWith(INPUT, expect.anything());
+    expect(prompt() + saved()).not.toContain("edited");
+  });
+});
