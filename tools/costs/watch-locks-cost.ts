@@ -3,7 +3,8 @@ import type { Gateway } from "../../packages/dev/gateway/index.ts";
 import { MAX_POLL_INTERVAL_MS } from "../../packages/sdk/client/watch/lock-watcher.ts";
 import { createLocks, restStore, systemClock } from "../../packages/sdk/core/index.ts";
 import { lockService } from "../../packages/service/server/index.ts";
-import { POLL_INTERVAL_MS, STREAM_LIFETIME_MS } from "../../packages/service/server/locks/watch.ts";
+import { STREAM_LIFETIME_MS } from "../../packages/service/server/locks/server-sent-events.ts";
+import { POLL_INTERVAL_MS } from "../../packages/service/server/locks/watch.ts";
 import { type MonthlyCost, perMonth } from "./monthly-cost.ts";
 
 // Measures the cost of a browser tab watching a list of locks that never change.

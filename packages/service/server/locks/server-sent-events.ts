@@ -6,6 +6,8 @@ import type { ServiceContext } from "../instance/handler-types.ts";
 
 /** Interval between keep-alives, because proxies close idle streams. */
 const KEEP_ALIVE_INTERVAL_MS = 15_000;
+/** Streams end after this long so revoked keys lose access. Clients then reconnect. */
+export const STREAM_LIFETIME_MS = 600_000;
 /** Maximum events buffered for a client that isn't reading. */
 const MAX_UNSENT_EVENTS = 2000;
 
@@ -46,7 +48,8 @@ export function createEventStream(c: ServiceContext): EventStream {
           () => void stream.write(": alive\n\n").catch(end),
           KEEP_ALIVE_INTERVAL_MS,
         );
-        void sleepUnlessAborted(msUntilExpiry(c.var.principal), stopSignal).then(end);
+        const lifetimeMs = Math.min(STREAM_LIFETIME_MS, msUntilExpiry(c.var.principal));
+        void sleepUnlessAborted(lifetimeMs, stopSignal).then(end);
         await produceEvents().finally(() => {
           clearInterval(keepAliveTimer);
           end();

@@ -17,8 +17,6 @@ import { connectToLockStore } from "./store-connection.ts";
 export const POLL_INTERVAL_MS = 15_000;
 /** Minimum time between reads, however often a lock changes. */
 const MIN_READ_INTERVAL_MS = 200;
-/** Streams end after this long so revoked keys lose access. Clients then reconnect. */
-export const STREAM_LIFETIME_MS = 600_000;
 /**
  * On Workers, the stream ends when fewer than this many requests remain in its budget, because a free-plan Worker can
  * make only 50 outgoing requests.
@@ -107,8 +105,7 @@ class LockStateWatcher {
   /** Resolves even after a database failure, because clients reconnect. */
   async follow(): Promise<void> {
     const { db, onEvent, tenant } = tenantContext(this.#context);
-    const { stopSignal, end } = this.#stream;
-    void sleepUnlessAborted(STREAM_LIFETIME_MS, stopSignal).then(end);
+    const { stopSignal } = this.#stream;
     try {
       while (getRuntimeKey() !== "workerd" || db.hasRequestBudget(REQUESTS_PER_READ)) {
         await sleepUnlessAborted(MIN_READ_INTERVAL_MS, stopSignal);
