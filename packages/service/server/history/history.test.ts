@@ -141,13 +141,15 @@ describe("GET /v1/history", () => {
     expect(await seen("", { "holdfast-tenant": "acme" })).toEqual([]);
   });
 
-  test("finds an old event among many newer ones, without duplicates if the API key's prefixes overlap", async () => {
+  test("finds an old event among many newer ones only if the API key allows its name, and once if prefixes overlap", async () => {
     const app = createTestLockApp(service.options());
     await app.record([{ type: "queued", name: "rare" }]);
     for (let i = 0; i < 5; i++)
       await app.record(Array.from({ length: 500 }, () => ({ type: "queued" as const, name: "common" })));
     for (const headers of [{}, await createReaderHeaders(app, "ra", "rare")])
       expect((await history(app, "?prefix=ra", headers)).map(({ name }) => name)).toEqual(["rare"]);
+    expect(await history(app, "?name=rare")).toHaveLength(1);
+    expect(await history(app, "?name=rare", await createReaderHeaders(app, "common"))).toEqual([]);
   });
 });
 
