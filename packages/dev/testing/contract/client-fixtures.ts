@@ -1,4 +1,4 @@
-import { createLocks, type Locks, type LocksOptions, type Store } from "@holdfast/sdk";
+import { createLocks, type Lease, type Locks, type LocksOptions, type Store } from "@holdfast/sdk";
 import { sha1 } from "@holdfast/sdk/internal";
 import { KEY_LOCKING, type Script } from "@holdfast/sdk/store";
 import { afterAll, expect, it, vi } from "vitest";
@@ -28,6 +28,16 @@ export interface ContractClients {
   enqueue<T>(name: string, ...acquireCallbacks: (() => Promise<T>)[]): Promise<Promise<T>[]>;
   untilWaiting(name: string, count: number): Promise<void>;
 }
+
+export type AcquireFunction = (locks: Locks, lockName: string) => Promise<Lease>;
+
+export const acquireByKind: Record<string, AcquireFunction> = {
+  mutex: (locks, lockName) => locks.acquire(lockName),
+  reader: (locks, lockName) => locks.readWrite(lockName).read.acquire(),
+  writer: (locks, lockName) => locks.readWrite(lockName).write.acquire(),
+  permit: (locks, lockName) => locks.semaphore(lockName, { permits: 3 }).acquire({ weight: 2 }),
+  "set of names": (locks, lockName) => locks.acquireAll([lockName, `${lockName}-2`]),
+};
 
 /** Generous, because the server may be far away. */
 const WAIT_FOR_OPTIONS = { timeout: 10_000, interval: 10 };

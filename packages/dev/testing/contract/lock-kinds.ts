@@ -44,6 +44,20 @@ export function readWriteContract({ enqueue, locks, name }: ContractClients): vo
     expect(writer.fence).toBeGreaterThan(renewedLease.fence);
   });
 
+  it("P1 a waiting writer doesn't get the lock while its holder downgrades", async () => {
+    const lockName = name();
+    const [a, b] = [await openLock(lockName), await openLock(lockName)];
+    const lease = await a.write.acquire();
+    const [pendingWriter] = await enqueue(lockName, () => b.write.acquire({ waitMs: 20_000 }));
+    await a.downgrade(lease);
+    expect(await (await locks()).inspect(lockName)).toMatchObject({
+      holders: [{ mode: "shared" }],
+      waiting: 1,
+    });
+    expect(await lease.release()).toBe("released");
+    expect(((await pendingWriter) as Lease).fence).toBeGreaterThan(lease.fence);
+  });
+
   it("a writer can downgrade to a reader, and a reader can upgrade only if there are no other readers", async () => {
     const lockName = name();
     const [a, b] = await openWithThreeClients(lockName, openLock);

@@ -1,6 +1,11 @@
-import type { Lease, Locks, Reply, Store } from "@holdfast/sdk";
+import type { Lease, Reply, Store } from "@holdfast/sdk";
 import { expect, it } from "vitest";
-import { type ContractClients, createScript } from "./client-fixtures.ts";
+import {
+  type AcquireFunction,
+  acquireByKind,
+  type ContractClients,
+  createScript,
+} from "./client-fixtures.ts";
 
 function withDuplicateRequests(store: Store): Store {
   return {
@@ -11,16 +16,6 @@ function withDuplicateRequests(store: Store): Store {
     },
   };
 }
-
-type AcquireFunction = (locks: Locks, lockName: string) => Promise<Lease>;
-
-const acquireByKind: Record<string, AcquireFunction> = {
-  mutex: (locks, lockName) => locks.acquire(lockName),
-  reader: (locks, lockName) => locks.readWrite(lockName).read.acquire(),
-  writer: (locks, lockName) => locks.readWrite(lockName).write.acquire(),
-  permit: (locks, lockName) => locks.semaphore(lockName, { permits: 3 }).acquire({ weight: 2 }),
-  "set of names": (locks, lockName) => locks.acquireAll([lockName, `${lockName}-2`]),
-};
 
 export function duplicateRequestsContract({ enqueue, locks, name, store }: ContractClients): void {
   it.each(Object.keys(acquireByKind))(

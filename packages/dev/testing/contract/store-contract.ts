@@ -11,17 +11,45 @@ import {
 import { multipleLocksContract, readWriteContract, semaphoreContract } from "./lock-kinds.ts";
 import { mutexContract } from "./mutex.ts";
 import { duplicateRequestsContract, repliesContract } from "./retries-and-replies.ts";
+import {
+  checkExpiredHolder,
+  checkKeyExpiry,
+  checkOnSendOrder,
+  checkStaleHolder,
+  checkWrongOwner,
+} from "./safety-checks.ts";
 import { notificationsContract, waitingContract } from "./waiters-and-notifications.ts";
 
 export type { StoreContract } from "./client-fixtures.ts";
 
 export function locksContract(clients: ContractClients): void {
-  describe("mutexes", () => mutexContract(clients));
+  describe("mutexes", () => {
+    mutexContract(clients);
+    ownershipContract(clients, "mutex");
+    it("P1 an expired holder can't extend or release its successor's lease", () =>
+      checkExpiredHolder(clients));
+  });
   describe("waiting", () => waitingContract(clients));
-  describe("read/write locks", () => readWriteContract(clients));
-  describe("semaphores", () => semaphoreContract(clients));
-  describe("multiple locks", () => multipleLocksContract(clients));
+  describe("read/write locks", () => {
+    readWriteContract(clients);
+    ownershipContract(clients, "writer");
+  });
+  describe("semaphores", () => {
+    semaphoreContract(clients);
+    ownershipContract(clients, "permit");
+  });
+  describe("multiple locks", () => {
+    multipleLocksContract(clients);
+    ownershipContract(clients, "set of names");
+  });
   describe("duplicated requests", () => duplicateRequestsContract(clients));
+}
+
+function ownershipContract(clients: ContractClients, kind: string): void {
+  it("P1 a lease can't be extended or released with the wrong owner token", () =>
+    checkWrongOwner(clients, kind));
+  it("P1 a force-released holder can't extend or release its successor's lease", () =>
+    checkStaleHolder(clients, kind));
 }
 
 /**
@@ -38,11 +66,16 @@ export function storeContract(contract: StoreContract): void {
     const clients = contractClients(contract);
     if (contract.runsLua ?? true) {
       describe("arguments and replies", () => repliesContract(clients));
-      describe("scripts", () => scriptRunContract(clients));
+      describe("scripts", () => {
+        scriptRunContract(clients);
+        it("P9 keys expire after their TTL, and a lock's keys have one", () => checkKeyExpiry(clients));
+      });
       describe("wake-ups", () => notificationsContract(clients));
     }
     locksContract(clients);
     describe("names and inspection", () => namesContract(clients));
+    // This test blocks the thread, which would delay concurrent tests that use short leases.
+    it("P1 calls onSend before sending a request", { concurrent: false }, () => checkOnSendOrder(clients));
   });
 }
 
@@ -69,12 +102,20 @@ function scriptRunContract({ store, name }: ContractClients): void {
 
   it("runs a script atomically when several clients call it concurrently", async () => {
     const key = name();
+    // Each call counts once, because a store may resend a request whose reply is slow.
     const incrementScript = await createUncachedScript(
-      "local n = tonumber(redis.call('GET', KEYS[1]) or '0') redis.call('SET', KEYS[1], n + 1, 'PX', 60000) return n + 1",
+      `local earlier = redis.call('HGET', KEYS[1], ARGV[1])
+      if earlier then return tonumber(earlier) end
+      local n = tonumber(redis.call('HGET', KEYS[1], 'count') or '0') + 1
+      redis.call('HSET', KEYS[1], 'count', n, ARGV[1], n)
+      redis.call('PEXPIRE', KEYS[1], 60000)
+      return n`,
     );
     const stores = await Promise.all([store(), store(), store()]);
     const counterValues = await Promise.all(
-      stores.flatMap(({ run }) => Array.from({ length: 20 }, () => run(incrementScript, [key], []))),
+      stores.flatMap(({ run }) =>
+        Array.from({ length: 20 }, () => run(incrementScript, [key], [crypto.randomUUID()])),
+      ),
     );
     expect(new Set(counterValues).size).toBe(60);
     expect(Math.max(...(counterValues as number[]))).toBe(60);

@@ -1,10 +1,13 @@
 import type { Lease } from "@holdfast/sdk";
 import { describe, expect, it, vi } from "vitest";
 import { type ContractClients, createScript, makeKillable, withoutNotifications } from "./client-fixtures.ts";
+import { checkReservation } from "./safety-checks.ts";
 
 const CLAIM_WINDOW_MS = 500;
 
 export function waitingContract(clients: ContractClients): void {
+  it("P6 tryAcquire can't take a released lock that's reserved for a waiter", () =>
+    checkReservation(clients));
   describe("with notifications, if the store has them", () => defineWaitingTests(clients, clients.locks));
   describe("by polling", () =>
     defineWaitingTests(clients, async (options) =>
