@@ -43,6 +43,42 @@ onEveryEngine("once() under database and network failures", (f) => {
     expect(large).toHaveBeenCalledOnce();
   });
 
+  it.each(["combined", "separate"])(
+    "returns recorded: false but keeps the lock until a delayed result is stored (%s requests)",
+    async (mode) => {
+      const key = f.name();
+      const { once, network } = cronClient(f, mode === "separate" ? { locks: f.client().locks } : {});
+      const work = vi.fn(() => {
+        network.fail({
+          action: "status",
+          status: 503,
+          times: Number.POSITIVE_INFINITY,
+          when: (commands) => commands.join().includes("the-result"),
+        });
+        return "the-result";
+      });
+      expect(await once(key, work)).toMatchObject({ outcome: "ran", recorded: false });
+      const duplicate = cronClient(f).once(key, work, { waitMs: 20_000 });
+      await sleep(1000);
+      network.clear();
+      expect(await duplicate).toEqual({ outcome: "remembered", result: "the-result" });
+      expect(work).toHaveBeenCalledOnce();
+    },
+  );
+
+  it("reports a run's remainingMs() as the time left on its lease if renewals fail", async () => {
+    const { once, network } = cronClient(f);
+    const work = async ({ remainingMs }: OnceRun) => {
+      network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
+      await sleep(3000);
+      network.clear();
+      return remainingMs();
+    };
+    const { result } = await once(f.name(), work, { ttlMs: 6000 });
+    expect(result).toBeGreaterThan(0);
+    expect(result).toBeLessThan(3000);
+  });
+
   it("still reports success if the key is forgotten before the request that stores the result is retried", async () => {
     const key = f.name();
     const other = cronClient(f).once;

@@ -107,6 +107,29 @@ onEveryEngine("once() with keepForMs: 0", (f) => {
     await endSecond();
   });
 
+  it.each([
+    ["combined", "ours", "theirs"],
+    ["combined", "other", "own"],
+    ["separate", "ours", "theirs"],
+    ["separate", "other", "own"],
+  ])(
+    "gives a waiting call another call's result only if their fingerprints match (%s requests, %s)",
+    async (mode, fingerprint, result) => {
+      const key = f.name();
+      // The lock is held but no run has started, so there's no fingerprint to compare yet.
+      const blocker = await f.client().locks.acquire(`once:${key}`);
+      const { once, network } = cronClient(f, mode === "separate" ? { locks: f.client().locks } : {});
+      const waiting = once(key, () => "own", { keepForMs: 0, fingerprint: "ours" });
+      await vi.waitFor(() => expect(network.requests.length).toBeGreaterThan(6), 5000);
+      network.fail({ action: "status", times: Number.POSITIVE_INFINITY });
+      await vi.waitFor(() => expect(network.requests.at(-1)?.faults).toHaveLength(1), 5000);
+      await blocker.release();
+      await cronClient(f).once(key, () => "theirs", { keepForMs: 0, fingerprint });
+      network.clear();
+      expect(await waiting).toMatchObject({ result });
+    },
+  );
+
   it("returns its own result if the release reply is lost and another call runs in the meantime", async () => {
     const key = f.name();
     const { once, network } = cronClient(f);
