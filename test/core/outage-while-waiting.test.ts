@@ -54,6 +54,19 @@ onEveryEngine("waiting for a busy lock", (fixture) => {
       expect(performance.now() - started).toBeLessThan(10_100);
     });
 
+    it("a queued waiter retries for two minutes and then rejects with unavailable, even if waitMs is longer", async () => {
+      const { name } = await fixture.client().locks.acquire(fixture.name(), { ttlMs: 600_000 });
+      const { locks, network } = fixture.client();
+      const code = codeOf(locks.acquire(name, { ttlMs: 5000, waitMs: 400_000 }));
+      // The two minutes start at the last reply, not at the call.
+      await sleep(60_000);
+      network.fail({ ...fault, ...ALWAYS });
+      const outageStarted = performance.now();
+      expect(await code).toBe("unavailable");
+      expect(performance.now() - outageStarted).toBeGreaterThan(110_000);
+      expect(performance.now() - outageStarted).toBeLessThan(135_000);
+    });
+
     it("latch.wait() rejects with unavailable", async () => {
       const { locks, network } = polling(fixture);
       const waiting = locks.latch(fixture.name(), { count: 1 }).wait();

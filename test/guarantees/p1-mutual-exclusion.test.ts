@@ -36,20 +36,20 @@ onEveryEngine("P1 mutual exclusion", (fixture) => {
     expect(expiresAt - since).toBeGreaterThanOrEqual(TTL_MS + 24);
   });
 
-  it("P1 acquire() rejects as unavailable and leaves the lock free if the lease expires before the reply arrives", async () => {
+  it("P1 acquire() rejects as unavailable and releases the lock if the lease expires before the reply arrives", async () => {
     const clock = manualClock();
     let late = false;
     const { locks, events } = await fixture.warmClient({
       clock,
       fetch: async (...request) => {
         const reply = await fetch(...request);
-        if (late) clock.freeze(500);
+        if (late) clock.freeze(60_000);
         return reply;
       },
     });
     const name = fixture.name();
     late = true;
-    const error = await locks.acquire(name, { ttlMs: 500 }).catch((error) => error);
+    const error = await locks.acquire(name, { ttlMs: 60_000 }).catch((error) => error);
     late = false;
     expect(error).toBeInstanceOf(HoldfastError);
     expect(error.code).toBe("unavailable");

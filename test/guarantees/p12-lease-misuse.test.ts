@@ -3,15 +3,14 @@ import { onEveryEngine } from "../support/fixture.ts";
 import { expectUsageRejection } from "../support/invalid-argument-assertions.ts";
 
 onEveryEngine("P12 leases", (f) => {
-  it('duplicate release() calls all return "released", and send no request once the lease is released', async () => {
-    const { locks, network } = f.client();
+  it('duplicate release() calls all return "released", and share one request', async () => {
+    const { locks, network } = await f.warmClient();
     const lease = await locks.acquire(f.name());
     network.clear();
     expect(await Promise.all([lease.release(), lease.release()])).toEqual(["released", "released"]);
-    const asked = network.requests.length;
     expect(await lease.release()).toBe("released");
     await lease[Symbol.asyncDispose]();
-    expect(network.requests.length).toBe(asked);
+    expect(network.requests).toHaveLength(1);
   });
 
   it("extend() after release() rejects with invalid-argument without sending a request", async () => {

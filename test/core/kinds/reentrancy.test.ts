@@ -85,6 +85,21 @@ onEveryEngine("reentrant locking with the within option", (fixture) => {
     expect(sent()).toBe(before);
   });
 
+  it("rejects a mutex inside a read lease on the same name, because that lease isn't exclusive", async () => {
+    const [{ locks }, name] = [fixture.client(), fixture.name()];
+    const within = await locks.readWrite(name).read.acquire();
+    await expect(locks.acquire(name, { within })).rejects.toMatchObject({ code: "invalid-argument" });
+    await locks.readWrite(name).read.acquire({ within });
+  });
+
+  it("rejects another client's lease if the database can't confirm that it covers the lock", async () => {
+    const { name, outer } = await scene();
+    const { locks, network } = fixture.client();
+    network.fail({ action: "status", status: 401, times: 1 });
+    await expect(locks.acquire(name, { within: outer })).rejects.toMatchObject({ code: "unauthorized" });
+    await locks.acquire(name, { within: outer });
+  });
+
   it("rejects a weight greater than the outer lease's weight", async () => {
     const { locks, name } = await scene();
     const semaphore = locks.semaphore(`${name}-s`, { permits: 3 });
