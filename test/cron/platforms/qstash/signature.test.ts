@@ -137,3 +137,32 @@ it("withQStash accepts the configured signing keys if QSTASH_DEV is true", async
   vi.stubEnv("QSTASH_DEV", "true");
   expect(await isAccepted(await signedRequest("msg_1"))).toBe(true);
 });
+
+it.each(["STAGING_US_EAST_1", "US_EAST_1_OLD"])(
+  "withQStash doesn't let the upstash-region header select the signing keys prefixed with %s",
+  async (prefix) => {
+    const isAcceptedFrom = async (region: string): Promise<boolean> => {
+      const env = { [`${region}_QSTASH_CURRENT_SIGNING_KEY`]: "sig_other" };
+      return isAccepted(await signedRequest("msg_1", { key: "sig_other", ...inRegion(region) }), { env });
+    };
+    expect([await isAcceptedFrom("US_EAST_1"), await isAcceptedFrom(prefix)]).toEqual([true, false]);
+  },
+);
+
+it.each<[string, MessageOptions]>([
+  ["a different body", { claims: { body: digestOf("{}") } }],
+  ["a body that has been removed", { body: "", claims: { body: digestOf(BODY) } }],
+  ["a longer URL", signedFor(`${ROUTE_URL}-preview`)],
+  ["a shorter URL", signedFor(ROUTE_URL.slice(0, -1))],
+  ["no URL", { claims: { sub: undefined } }],
+])("withQStash rejects a token signed for %s if the url option is set", async (_, flaw) => {
+  expect(await isAccepted(await signedRequest("msg_1"), { url: ROUTE_URL })).toBe(true);
+  expect(await isAccepted(await signedRequest("msg_1", flaw), { url: ROUTE_URL })).toBe(false);
+});
+
+it("withQStash rejects the process's signing key and CRON_SECRET if the env option has others", async () => {
+  const env = { QSTASH_CURRENT_SIGNING_KEY: "sig_other", CRON_SECRET: "another-secret" };
+  const manualRun = new Request(ROUTE_URL, { headers: { authorization: `Bearer ${CRON_SECRET}` } });
+  for (const request of [await signedRequest("msg_1"), manualRun])
+    expect([await isAccepted(request, { env }), await isAccepted(request)]).toEqual([false, true]);
+});

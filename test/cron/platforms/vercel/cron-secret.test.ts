@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { withVercelCron } from "../../../../packages/sdk/cron/platforms/index.ts";
+import { carriesSecret, withVercelCron } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
 
 const SECRET = "k3+Zq/0123456789ab==";
@@ -14,7 +14,7 @@ beforeEach(() => {
   for (const level of ["info", "warn", "error"] as const)
     vi.spyOn(console, level).mockImplementation((line) => void logged.push(line));
 });
-afterEach(() => void vi.restoreAllMocks());
+afterEach(() => void vi.restoreAllMocks().unstubAllEnvs());
 
 function route(CRON_SECRET: string) {
   const handler = vi.fn(() => new Response("ran"));
@@ -60,4 +60,29 @@ it("withVercelCron returns 401 for a wrong secret and logs neither secret", asyn
   expect(logged).toEqual([
     "holdfast: withVercelCron refused a request whose bearer token doesn't match CRON_SECRET.",
   ]);
+});
+
+it.each<[string, string | undefined, boolean]>([
+  [`Bearer ${SECRET}`, SECRET, true],
+  [`bearer  ${SECRET}`, SECRET, true],
+  [`Bearer ${SECRET.slice(0, -1)}`, SECRET, false],
+  [`Bearer ${SECRET} x`, SECRET, false],
+  [`Bearer ${SECRET.toLowerCase()}`, SECRET, false],
+  [`NotBearer ${SECRET}`, SECRET, false],
+  [SECRET, SECRET, false],
+  ["Bearer undefined", undefined, false],
+  ["Bearer ", "", false],
+  ["", undefined, false],
+])(
+  "carriesSecret accepts only the exact bearer token (header %j, secret %j)",
+  async (authorization, secret, expected) => {
+    const request = new Request("https://app.example/cron", { headers: { authorization } });
+    expect(await carriesSecret(request, secret)).toBe(expected);
+  },
+);
+
+it("withVercelCron rejects the process's CRON_SECRET if the env option has another", async () => {
+  vi.stubEnv("CRON_SECRET", SECRET);
+  const headers = { authorization: `Bearer ${SECRET}` };
+  expect([await route("").call(headers), await route("another-secret").call(headers)]).toEqual([200, 401]);
 });
