@@ -15,6 +15,9 @@ describe("redaction of server messages in the doctor report", () => {
     ["ASK 3999 [fd00::7]:6381", "ASK 3999 …"],
     ["NOSCRIPT 0123456789abcdef0123456789abcdef01234567", "NOSCRIPT …"],
     ["ERR denied script: 0123456789abcdef0123456789abcdef01234567, on @user_script:1.", "ERR denied"],
+    ["xAYNgAS2553x yAYNgAS2553y", "x…x y…y"],
+    ["from 192.168.100.200 to [FD00:1::A]", "from … to …"],
+    [`got ${"aB3+_-x=".repeat(4)}`, "got …"],
     ["line one\r\n  line two", "line one line two"],
   ])("removes any credentials, addresses, script hashes, and line breaks from '%s'", (text, said) => {
     expect(clean(text)).toBe(said);
@@ -24,6 +27,18 @@ describe("redaction of server messages in the doctor report", () => {
     expect(createRedactor("redis://:p@localhost")("NOPERM no permission for p")).toBe(
       "NOPERM no permission for …",
     );
+  });
+
+  it.each([
+    ["contains the user name", "ann:ann-horse", "ann-horse"],
+    ["has regular expression syntax", ":a+b(", "a+b("],
+    ["can't be percent-decoded", ":100%", "100%"],
+  ])("redacts all of a password that %s", (_, login, password) => {
+    expect(createRedactor(`redis://${login}@localhost`)(`${password} or ${password}`)).toBe("… or …");
+  });
+
+  it("redacts a secret that spans the truncation point", () => {
+    expect(clean(`${"word ".repeat(39)}AYNgAS2553`)).toMatch(/word …$/);
   });
 
   it("truncates long messages to 200 characters", () => {
