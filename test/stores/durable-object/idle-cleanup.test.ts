@@ -102,6 +102,41 @@ it("P9 results, jobs, latches, and values leave no rows or alarm after their ret
   expect(await idleFor(1000 * DAY_MS)).toEqual(EMPTY);
 });
 
+it("cleanup never deletes a value that has no TTL, or sets another alarm for it", async () => {
+  const { locks, idleFor } = newNamespace();
+  await locks.update("balance", () => "42");
+  const { alarmAt } = await idleFor(1000 * DAY_MS);
+  expect(await locks.update("balance", (stored) => stored ?? "lost")).toBe("42");
+  expect(alarmAt).toBeNull();
+});
+
+it("P1 cleanup keeps a lease and a result that are about to expire", async () => {
+  const { object, options, locks, once, idleFor } = newNamespace();
+  const lease = await createLocks({ ...options, clock: manualClock() }).acquire("held", { ttlMs: MINUTE_MS });
+  await lease.extend(DAY_MS);
+  await once("mail", () => "first", { keepForMs: DAY_MS });
+  await idleFor(DAY_MS - 1);
+  await object.ring();
+  expect(await locks.tryAcquire("held")).toBeNull();
+  expect(await once("mail", () => "second")).toMatchObject({ result: "first" });
+});
+
+it("P9 cleanup deletes an expired row within a day, even if the last sweep saw only long-lived rows", async () => {
+  const { locks, once, idleFor } = newNamespace();
+  await once("mail", () => {}, { keepForMs: 30 * DAY_MS });
+  const { rows } = await idleFor(DAY_MS);
+  await locks.request("name", () => {});
+  expect((await idleFor(DAY_MS)).rows).toBe(rows);
+});
+
+it("P9 writes don't postpone cleanup", async () => {
+  const { object, locks, idleFor } = newNamespace();
+  await locks.request("name", () => {});
+  const { alarmAt } = await idleFor(HOUR_MS);
+  await locks.request("name", () => {});
+  expect((await object.look()).alarmAt).toBe(alarmAt);
+});
+
 it("P9 cleanup deletes all expired rows even if they don't fit in one batch", async () => {
   const { object, idleFor } = newNamespace();
   await object.fill(0, 1100);

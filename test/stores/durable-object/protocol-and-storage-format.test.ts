@@ -1,5 +1,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
+import { UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
+import { lockCommands } from "../../../packages/sdk/core/commands/lock-scripts.ts";
 import { createGuard, createLocks } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
 import { isFirst } from "../../../packages/sdk/first/index.ts";
@@ -158,6 +160,55 @@ describe("a version mismatch", () => {
       message: expect.stringContaining("the Durable Object runs a newer version"),
     });
   });
+});
+
+describe("a command that fails partway", () => {
+  it("still stores its grant to a waiter if it then rejects with kind-mismatch", async () => {
+    let now = START_MS;
+    const options = { store: objectStore(runtime, { now: () => now }), namespace: crypto.randomUUID() };
+    const locks = createLocks(options);
+    const commands = lockCommands(options.store, options.namespace, undefined);
+    const terms = { ...UNQUEUED_TERMS, ttlMs: 1000, claimMs: 5000 };
+    const ask = (attempt: string, weight: number) =>
+      commands.acquire(
+        { name: "pool", kind: "semaphore", capacity: 2, weight },
+        { attempt, owner: attempt },
+        terms,
+        "wait",
+        0,
+        {},
+      );
+    await ask("holder", 2);
+    await ask("waiter", 1);
+    await locks.semaphore("pool", { permits: 2 }).resize(1);
+
+    now += 1001;
+    const fence = now * 1000;
+    await expect(ask("too-heavy", 2)).rejects.toMatchObject({ code: "kind-mismatch" });
+    // Fencing tokens come from the clock, so a later grant would have a different one.
+    now += 1;
+    expect(await locks.inspect("pool")).toMatchObject({ holders: [{ fence }], waiting: 0 });
+  });
+
+  it("stores nothing if one of its writes fails", async () => {
+    const { locks, sql, rows } = newNamespace();
+    await locks.inspect("a");
+    await sql(`CREATE TRIGGER second_write BEFORE INSERT ON holdfast WHEN (SELECT count(*) FROM holdfast) > 0
+      BEGIN SELECT RAISE(ABORT, 'write failed'); END`);
+    await expect(locks.acquireAll(["a", "b"], { waitMs: 0 })).rejects.toThrow("write failed");
+    expect(await rows()).toEqual([]);
+    await sql("DROP TRIGGER second_write");
+    await locks.acquireAll(["a", "b"], { waitMs: 0 });
+    expect(await rows()).toHaveLength(2);
+  });
+});
+
+it("two values stay separate if their keys hash to the same record", async () => {
+  const { locks } = newNamespace();
+  const keys = ["key-741164", "key-776416"];
+  expect(new Set(keys.map((key) => recordAddressOf("values", key))).size).toBe(1);
+  for (const key of keys) await locks.update(key, (stored) => stored ?? key);
+  for (const key of keys) expect(await locks.update(key, (stored) => stored)).toBe(key);
 });
 
 describe("data larger than one SQLite row", { timeout: 180_000 }, () => {
