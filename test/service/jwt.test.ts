@@ -22,6 +22,18 @@ const CLAIMS: JWTPayload = {
   scope: "openid locks:acquire locks:read",
 };
 
+const INVALID_CLAIMS: [string, JWTPayload][] = [
+  ["that has expired", { exp: now() - 6 }],
+  ["without an expiry", { exp: undefined as unknown as number }],
+  ["that isn't valid yet", { nbf: now() + 3600 }],
+  ["for another audience", { aud: "another" }],
+  ["without an audience", { aud: undefined as unknown as string }],
+  ["from another issuer", { iss: "https://evil.example/" }],
+  ["without an issuer", { iss: undefined as unknown as string }],
+  ["without a subject", { sub: undefined as unknown as string }],
+  ["with a string as its expiry", { exp: "2100-01-01" as unknown as number }],
+];
+
 /** A server with an issuer's current public keys. */
 const keyServer = { url: "", keys: [] as JWK[], status: 200, requests: 0 };
 
@@ -146,17 +158,7 @@ describe("JWTs signed with a shared secret", () => {
       expectProblem(await me(usual, await signed({ scope })), 403, "forbidden");
   });
 
-  test.each<[string, JWTPayload]>([
-    ["that has expired", { exp: now() - 6 }],
-    ["without an expiry", { exp: undefined as unknown as number }],
-    ["that isn't valid yet", { nbf: now() + 60 }],
-    ["for another audience", { aud: "another" }],
-    ["without an audience", { aud: undefined as unknown as string }],
-    ["from another issuer", { iss: "https://evil.example/" }],
-    ["without an issuer", { iss: undefined as unknown as string }],
-    ["without a subject", { sub: undefined as unknown as string }],
-    ["with a string as its expiry", { exp: "2100-01-01" as unknown as number }],
-  ])("a token %s is rejected with 401", async (_, claims) => {
+  test.each(INVALID_CLAIMS)("a token %s is rejected with 401", async (_, claims) => {
     const caller = callerWith(shared);
     const token = await signed(claims);
     const answer = await me(caller, token);
@@ -170,6 +172,48 @@ describe("JWTs signed with a shared secret", () => {
     expect((await me(caller, token)).status).toBe(200);
     vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + 1001 });
     expectProblem(await me(caller, token), 401, "unauthorized", INVALID_TOKEN_CHALLENGE);
+  });
+
+  test("a token is accepted up to 5 seconds before its nbf claim", async () => {
+    vi.useFakeTimers({ toFake: ["Date"] });
+    const caller = callerWith(shared);
+    expect((await me(caller, await signed({ nbf: now() + 5 }))).status).toBe(200);
+    expectProblem(await me(caller, await signed({ nbf: now() + 6 })), 401, "unauthorized");
+  });
+
+  test.each<[string, unknown, unknown[]]>([
+    ["sub", "x".repeat(255), ["x".repeat(256), "", "a\nb", "\ud800", 7, {}]],
+    ["scope", "locks:read", [undefined, null, 7]],
+    ["holdfast_prefixes", Array(20).fill("a"), [Array(21).fill("a"), [], null, "", "a", ["a", []]]],
+    ["holdfast_names", Array(100).fill("a"), [Array(101).fill("a"), null, "", ["a", ""]]],
+  ])(
+    "a malformed %s claim gets 403, even if the issuer allows every name",
+    async (claim, valid, malformed) => {
+      const caller = callerWith(shared);
+      expect((await me(caller, await signed({ [claim]: valid }))).status).toBe(200);
+      for (const value of malformed)
+        expectProblem(await me(caller, await signed({ [claim]: value })), 403, "forbidden");
+    },
+  );
+
+  test("a token with both name claims gets only what the issuer allows its user", async () => {
+    const caller = callerWith({ ...shared, prefixes: ["{sub}:{sub}:"] });
+    const claimed = ["ann:ann:1", "bob:bob:1", "x:ann:ann:"];
+    const token = await signed({
+      holdfast_names: [...claimed, "ann:"],
+      holdfast_prefixes: [...claimed, ":"],
+    });
+    expect((await me(caller, token)).json).toMatchObject({ names: ["ann:ann:1"], prefixes: ["ann:ann:1"] });
+  });
+
+  test("an API key expires with the token that created it, and a token that expires sooner can revoke it", async () => {
+    const caller = callerWith({ ...shared, scopes: ["locks:admin"] });
+    const [scope, exp] = ["locks:admin" as const, now() + 600];
+    const { id, expiresAt } = await caller.newKey({ scopes: [scope] }, await signed({ scope, exp }));
+    expect(expiresAt).toBe(exp * 1000);
+    const revoke = async (claims: JWTPayload): Promise<number> =>
+      (await caller.call("DELETE", `/v1/keys/${id}`, { token: await signed({ scope, ...claims }) })).status;
+    expect([await revoke({ holdfast_prefixes: ["web:"] }), await revoke({})]).toEqual([404, 204]);
   });
 
   test("a tampered token is rejected with 401", async () => {
@@ -191,6 +235,25 @@ describe("JWTs signed with a shared secret", () => {
 });
 
 describe("JWT tenants", () => {
+  test("a token can't select another of its issuer's tenants with the holdfast-tenant header", async () => {
+    const caller = callerWith({ ...shared, tenantClaim: "org", tenants: ["acme", "other"] });
+    const headers = { "holdfast-tenant": "other" };
+    expect((await me(caller, await signed({ org: "other" }), { headers })).status).toBe(200);
+    expectProblem(await me(caller, await signed({ org: "acme" }), { headers }), 403, "forbidden");
+  });
+
+  test("the issuer's rate limit applies to each user in each tenant, across all of the user's tokens", async () => {
+    vi.useFakeTimers({ toFake: ["Date"] });
+    const rateLimit = { requests: 1, windowMs: 600_000 };
+    const caller = callerWith({ ...shared, rateLimit, tenantClaim: "org", tenants: ["acme", "other"] });
+    // A more generous limit in the same tenant must not carry over.
+    await me(caller, (await caller.newKey({ tenant: "acme", rateLimit: { ...rateLimit, requests: 9 } })).key);
+    const statuses: number[] = [];
+    for (const claims of [{}, { exp: now() + 90 }, { sub: "bob" }, { org: "other" }])
+      statuses.push((await me(caller, await signed({ org: "acme", ...claims }))).status);
+    expect(statuses).toEqual([200, 429, 200, 200]);
+  });
+
   test("the tenant claim must be in the issuer's tenants list, and is ignored if the issuer has a fixed tenant", async () => {
     const caller = callerWith({ ...shared, tenantClaim: "org", tenants: ["acme", "other"] });
     expect((await me(caller, await signed({ org: "acme" }))).json.tenant).toBe("acme");
@@ -300,6 +363,36 @@ describe("JWTs verified with public keys", () => {
       "unauthorized",
       INVALID_TOKEN_CHALLENGE,
     );
+  });
+
+  test.each(INVALID_CLAIMS)(
+    "a token %s is rejected if it has no kid and multiple keys match",
+    async (_, claims) => {
+      const [old, current] = [await pair("ES256", "old"), await pair("ES256", "current")];
+      keyServer.keys = [old.jwk, current.jwk];
+      const caller = callerWith({
+        algorithms: ["ES256"],
+        jwksUrl: keyServer.url,
+        audience: ["api", AUDIENCE],
+      });
+      const header = { alg: "ES256", key: current.privateKey };
+      expect((await me(caller, await signed({}, header))).status).toBe(200);
+      expectProblem(await me(caller, await signed(claims, header)), 401, "unauthorized");
+    },
+  );
+
+  test("a key that the issuer has withdrawn stops verifying tokens after ten minutes", async () => {
+    vi.useFakeTimers({ toFake: ["Date"] });
+    const caller = callerWith({ algorithms: ["ES256"], jwksUrl: keyServer.url });
+    const { privateKey, jwk } = await pair("ES256", "a");
+    const token = await signed({ exp: now() + 3600 }, { alg: "ES256", kid: "a", key: privateKey });
+    keyServer.keys = [jwk];
+    await me(caller, token);
+    keyServer.keys = [];
+    vi.advanceTimersByTime(599_999);
+    expect((await me(caller, token)).status).toBe(200);
+    vi.advanceTimersByTime(1);
+    expectProblem(await me(caller, token), 401, "unauthorized");
   });
 
   test("a token without a kid is checked against all of the issuer's keys", async () => {

@@ -1,5 +1,5 @@
 import { afterEach, expect, onTestFinished, test, vi } from "vitest";
-import type { KeyInfo } from "../../protocol/index.ts";
+import type { CreateKeyRequest, KeyInfo } from "../../protocol/index.ts";
 import {
   createTestLockApp,
   expectProblem,
@@ -28,6 +28,7 @@ test("an API key grants only its scopes and prefixes, and its secret is returned
   expect(made.shown).toBe(`${made.key.slice(0, 16)}…`);
 
   const token = made.key;
+  expect(made).not.toHaveProperty("sha256");
   expect((await caller.call("GET", "/v1/me", { token })).json).toEqual({
     id: made.id,
     via: "key",
@@ -84,6 +85,9 @@ test("an invalid API key gets the same 401 response regardless of which part is 
   for (const authorization of [
     `Bearer ${key} ${key}`,
     "Basic abc",
+    `Basic ${key}`,
+    `NotBearer ${key}`,
+    key,
     "Bearer ",
     "Bearer a%00",
     "Bearer \u00ff",
@@ -158,6 +162,7 @@ test("an API key cannot create a key with more permissions than its own", async 
   });
   for (const more of [
     { scopes: ["locks:read"] },
+    { scopes: ["locks:acquire", "locks:read"] },
     { prefixes: [""] },
     { prefixes: ["web"] },
     { prefixes: ["web:", "api:"] },
@@ -165,6 +170,8 @@ test("an API key cannot create a key with more permissions than its own", async 
     { maxTtlMs: 10_001 },
     { rateLimit: { requests: 1001, windowMs: 60_000 } },
     { rateLimit: { requests: 1000, windowMs: 59_000 } },
+    // The same average rate, but a bigger burst.
+    { rateLimit: { requests: 2000, windowMs: 120_000 } },
     { expiresAt: expiresAt + 1 },
     { tenant: "other" },
   ])
@@ -190,9 +197,9 @@ test("an API key with locks:admin can list and revoke only keys with no more per
   expect(await seenBy(web.key)).toEqual([web.id]);
   expect(await seenBy(OPERATOR_KEY)).toEqual([acme.id, web.id, other.id, own.id]);
   expect(await seenBy(OPERATOR_KEY, { "holdfast-tenant": "other" })).toEqual([other.id]);
-  for (const { id } of [acme, other, own])
-    expectProblem(await caller.call("DELETE", `/v1/keys/${id}`, { token: web.key }), 404, "not-found");
+  expectProblem(await caller.call("DELETE", `/v1/keys/${acme.id}`, { token: web.key }), 404, "not-found");
   expect((await caller.call("DELETE", `/v1/keys/${web.id}`, { token: acme.key })).status).toBe(204);
+  expect(await seenBy(acme.key)).toEqual([acme.id]);
   // Without the scope, no key is visible.
   for (const [method, path] of [
     ["GET", "/v1/keys"],
@@ -203,7 +210,113 @@ test("an API key with locks:admin can list and revoke only keys with no more per
     expectProblem(await caller.call(method, path, { token: other.key }), 403, "forbidden");
 });
 
+test.each<[Partial<CreateKeyRequest>, Partial<CreateKeyRequest>]>([
+  [{ tenant: "acme" }, { tenant: "other" }],
+  [{ tenant: "acme" }, {}],
+  [{}, { tenant: "other" }],
+])(
+  "an admin cannot list or revoke another tenant's key with the same permissions (%j, %j)",
+  async (own, foreign) => {
+    const caller = recordingClient(service.options());
+    const newAdmin = (tenant: Partial<CreateKeyRequest>) =>
+      caller.newKey({ scopes: ["locks:admin"], ...tenant });
+    const [admin, colleague, stranger] = [await newAdmin(own), await newAdmin(own), await newAdmin(foreign)];
+    const token = admin.key;
+    expectProblem(await caller.call("DELETE", `/v1/keys/${stranger.id}`, { token }), 404, "not-found");
+    expect((await caller.call("GET", "/v1/me", { token: stranger.key })).status).toBe(200);
+    expect((await caller.call("DELETE", `/v1/keys/${colleague.id}`, { token })).status).toBe(204);
+    expect((await caller.call("GET", "/v1/keys", { token })).json).toMatchObject({
+      keys: [{ id: admin.id }],
+      total: 1,
+    });
+  },
+);
+
+test("an admin without a tenant cannot switch to a tenant or create a key in one", async () => {
+  const caller = recordingClient(service.options());
+  const { key: token } = await caller.newKey({ scopes: ["locks:admin"] });
+  const body = { label: "new", scopes: ["locks:admin"] };
+  expect((await caller.call("POST", "/v1/keys", { token, body })).status).toBe(201);
+  for (const change of [{ body: { ...body, tenant: "acme" } }, { headers: { "holdfast-tenant": "acme" } }])
+    expectProblem(await caller.call("POST", "/v1/keys", { token, body, ...change }), 403, "forbidden");
+});
+
+test("the operator can create and revoke keys only in the tenant that its holdfast-tenant header selects", async () => {
+  const caller = recordingClient(service.options());
+  const [acme, other] = [{ "holdfast-tenant": "acme" }, { "holdfast-tenant": "other" }];
+  const body = { label: "new", scopes: ["locks:read"], tenant: "acme" };
+  expectProblem(await caller.call("POST", "/v1/keys", { body, headers: other }), 422, "invalid-argument");
+  const { id } = (await caller.call("POST", "/v1/keys", { body, headers: acme })).json;
+  expectProblem(await caller.call("DELETE", `/v1/keys/${id}`, { headers: other }), 404, "not-found");
+  expect((await caller.call("DELETE", `/v1/keys/${id}`, { headers: acme })).status).toBe(204);
+});
+
+test("a tenant can have 1,000 keys, and an expired key counts until it's deleted after 30 days", async () => {
+  vi.useFakeTimers({ toFake: ["Date"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const options = service.options();
+  const caller = recordingClient(options);
+  const { id, key } = await caller.newKey({ tenant: "acme" });
+  // Copy the record, because each request to create a key reads all the others.
+  const recordsKey = `${options.namespace}:svc:keys`;
+  const record = String(await service.gateway.command("HGET", recordsKey, id));
+  const ids = Array.from({ length: 998 }, (_, i) => String(i).padStart(12, "0"));
+  await service.gateway.command(
+    "HSET",
+    recordsKey,
+    ...ids.flatMap((copy) => [copy, record.replace(id, copy)]),
+  );
+  await service.gateway.command("SADD", `${options.namespace}.acme:svc:key-ids`, ...ids);
+  await caller.newKey({ tenant: "acme", expiresAt: Date.now() + 1 });
+  const create = async (tenant: string): Promise<number> =>
+    (await caller.call("POST", "/v1/keys", { body: { label: "new", scopes: ["locks:read"], tenant } }))
+      .status;
+
+  vi.advanceTimersByTime(30 * 86_400_000);
+  expect([await create("acme"), await create("other")]).toEqual([403, 201]);
+  vi.advanceTimersByTime(2);
+  expect([await create("acme"), await create("acme")]).toEqual([201, 403]);
+  expect((await inspect(caller, "a", key)).status).toBe(200);
+});
+
+test.each([{ id: "000000000000" }, { expiresAt: "yesterday" }, { scopes: "locks:admin" }])(
+  "an API key is rejected if its stored record is damaged with %j",
+  async (damage) => {
+    const options = { ...service.options(), keyCacheMs: 0 };
+    const caller = recordingClient(options);
+    const { id, key: token } = await caller.newKey();
+    expect((await caller.call("GET", "/v1/me", { token })).status).toBe(200);
+    const recordsKey = `${options.namespace}:svc:keys`;
+    const record = JSON.parse(String(await service.gateway.command("HGET", recordsKey, id)));
+    await service.gateway.command("HSET", recordsKey, id, JSON.stringify({ ...record, ...damage }));
+    expectProblem(await caller.call("GET", "/v1/me", { token }), 401, "unauthorized");
+    expect((await caller.call("GET", "/v1/keys")).status).toBe(200);
+  },
+);
+
+test.each([
+  [["locks:acquire", "locks:read"], 403],
+  [["locks:take-over"], 403],
+  [["locks:admin"], 403],
+  [["locks:acquire", "locks:take-over"], 200],
+  [["locks:acquire", "locks:admin"], 200],
+] as const)("taking over a lock with the scopes %j gets %i", async (scopes, status) => {
+  const caller = recordingClient(service.options());
+  const { key: token } = await caller.newKey({ scopes: [...scopes] });
+  const response = await caller.call("POST", "/v1/locks/a/acquire", { token, body: { steal: true } });
+  expect(response.status).toBe(status);
+});
+
+test("API keys share no part of their secrets with each other or with their public IDs", async () => {
+  const caller = recordingClient(service.options());
+  const text = (await caller.newKey()).key + (await caller.newKey()).key;
+  expect(text).not.toMatch(/(.{10}).*\1/);
+});
+
 test("an API key over its rate limit gets 429 with Retry-After, and other keys are not affected", async () => {
+  // Freeze time a minute into a window.
+  vi.useFakeTimers({ toFake: ["Date"], now: Date.UTC(2100, 0, 1, 0, 1) });
+  onTestFinished(() => void vi.useRealTimers());
   const options = service.options();
   const caller = recordingClient(options);
   const { key, id } = await caller.newKey({ rateLimit: { requests: 3, windowMs: 600_000 } });
@@ -215,7 +328,7 @@ test("an API key over its rate limit gets 429 with Retry-After, and other keys a
   }
   const refused = await inspect(caller, "a", key);
   expectProblem(refused, 429, "rate-limited");
-  expect(Number(refused.headers.get("retry-after"))).toBeGreaterThan(0);
+  expect(refused.headers.get("retry-after")).toBe("540");
   expect((await inspect(caller, "a", free)).status).toBe(200);
   const keys = (await service.gateway.command("keys", `${options.namespace}:svc:rate:${id}*`)) as string[];
   expect(keys).toHaveLength(1);

@@ -166,7 +166,7 @@ describe("a non-operator API key with no tenant", () => {
 
 describe("API key management routes", () => {
   test.each([
-    { expiresAt: Date.now() + 3_600_000 },
+    { expiresAt: Date.UTC(2100, 0, 1) },
     { rateLimit: { requests: 100, windowMs: 1000 } },
     { maxTtlMs: 60_000 },
   ])("a key limited by %j cannot list or revoke a key without that limit", async (limit) => {

@@ -188,6 +188,8 @@ describe("an API key restricted to name prefixes", () => {
   });
 });
 
-test("no response, event, or log from the tests in this file contains a secret", () => {
+test("no response, event, or log from the tests in this file contains a secret", async () => {
+  // Provide a response to check if this test runs alone.
+  await inspect(acme.key, "invoice");
   caller.expectNoLeaks(OPERATOR_KEY, acme.key.slice(16), other.key.slice(16), "local-token");
 });

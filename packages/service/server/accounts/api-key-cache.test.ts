@@ -1,0 +1,85 @@
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { type RecordingClient, recordingClient, testService } from "../test-service.ts";
+
+const service = testService();
+beforeEach(() => void vi.useFakeTimers({ toFake: ["Date"] }));
+afterEach(() => void vi.useRealTimers().restoreAllMocks());
+
+const statusOf = async (instance: RecordingClient, token: string): Promise<number> =>
+  (await instance.call("GET", "/v1/me", { token })).status;
+
+/** The instances share a database. Their options differ, because they would otherwise also share a cache. */
+function twoInstances(): [RecordingClient, RecordingClient] {
+  const options = service.options();
+  return [recordingClient(options), recordingClient({ ...options, allowedOrigins: ["https://b.example"] })];
+}
+
+test("a revoked API key stays rejected if a lookup that read it before the revocation finishes afterward", async () => {
+  const instance = recordingClient(service.options());
+  const { id, key } = await instance.newKey();
+  const realFetch = fetch;
+  vi.spyOn(globalThis, "fetch").mockImplementationOnce(async (...lookup) => {
+    const staleReply = await realFetch(...lookup);
+    await instance.call("DELETE", `/v1/keys/${id}`);
+    return staleReply;
+  });
+  expect(await statusOf(instance, key)).toBe(200);
+  expect(await statusOf(instance, key)).toBe(401);
+});
+
+test("another instance rejects a revoked API key after 30 seconds, even if the key is in constant use", async () => {
+  const [here, elsewhere] = twoInstances();
+  const { id, key } = await here.newKey();
+  await statusOf(elsewhere, key);
+  await here.call("DELETE", `/v1/keys/${id}`);
+  vi.advanceTimersByTime(29_999);
+  expect(await statusOf(elsewhere, key)).toBe(200);
+  vi.advanceTimersByTime(1);
+  expect([await statusOf(elsewhere, key), await statusOf(elsewhere, key)]).toEqual([401, 401]);
+});
+
+test.each([
+  ["the operator", 404],
+  ["the key itself", 401],
+])("an instance drops a revoked API key from its cache if %s revokes it again there", async (who, status) => {
+  const [here, elsewhere] = twoInstances();
+  const { id, key } = await here.newKey({ scopes: ["locks:admin"] });
+  expect(await statusOf(elsewhere, key)).toBe(200);
+  await here.call("DELETE", `/v1/keys/${id}`);
+  const request = who === "the operator" ? {} : { token: key };
+  expect((await elsewhere.call("DELETE", `/v1/keys/${id}`, request)).status).toBe(status);
+  expect(await statusOf(elsewhere, key)).toBe(401);
+});
+
+test("an API key gets 503 if its cache entry has expired and the database is down", async () => {
+  const instance = recordingClient(service.options());
+  const { key } = await instance.newKey();
+  await statusOf(instance, key);
+  vi.spyOn(globalThis, "fetch").mockRejectedValue(new TypeError("fetch failed"));
+  expect(await statusOf(instance, key)).toBe(200);
+  vi.advanceTimersByTime(30_000);
+  expect(await statusOf(instance, key)).toBe(503);
+});
+
+test("a cached API key is rejected with a wrong secret, in another namespace, and once it expires", async () => {
+  const instance = recordingClient(service.options());
+  const { key } = await instance.newKey({ expiresAt: Date.now() + 1000 });
+  expect(await statusOf(instance, key)).toBe(200);
+  expect(await statusOf(instance, key.slice(0, 16) + "A".repeat(32))).toBe(401);
+  expect(await statusOf(recordingClient(service.options()), key)).toBe(401);
+  vi.advanceTimersByTime(999);
+  expect(await statusOf(instance, key)).toBe(200);
+  vi.advanceTimersByTime(1);
+  expect(await statusOf(instance, key)).toBe(401);
+});
+
+test("an instance allows 50 failed lookups and then one every 100 ms, and doesn't count valid keys", async () => {
+  const instance = recordingClient(service.options());
+  const unknown = (n: number): Promise<number> =>
+    statusOf(instance, `hf_${String(n).padStart(12, "0")}_${"A".repeat(32)}`);
+  expect(await statusOf(instance, (await instance.newKey()).key)).toBe(200);
+  for (let n = 1; n <= 50; n++) expect(await unknown(n)).toBe(401);
+  expect(await unknown(51)).toBe(429);
+  vi.advanceTimersByTime(100);
+  expect([await unknown(51), await unknown(52)]).toEqual([401, 429]);
+});

@@ -1,0 +1,56 @@
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { recordingClient, testService } from "../test-service.ts";
+
+const service = testService();
+beforeEach(() => void vi.useFakeTimers({ toFake: ["Date"] }));
+afterEach(() => void vi.useRealTimers().restoreAllMocks());
+
+test.each([
+  ["the ID of a wrong API key", "hf_000000000000_", "000000000000"],
+  ["nothing from any other token", "", "unknown"],
+])("the audit entry for a 401 has %s, and omits the path", async (_, start, actor) => {
+  const caller = recordingClient(service.options());
+  const secret = "s3cret-0".repeat(4);
+  await caller.call("GET", `/v1/locks/${secret}`, { token: start + secret });
+  expect(await caller.audit()).toMatchObject([{ action: "refused", actor }]);
+  caller.expectNoLeaks("s3cret");
+});
+
+test("the audit log records one denial per second for each tenant, without its query, and counts the rest", async () => {
+  const caller = recordingClient(service.options());
+  const [acme, other] = [await caller.newKey({ tenant: "acme" }), await caller.newKey({ tenant: "other" })];
+  const denialsIn = async (tenant: string) =>
+    (await caller.audit({ headers: { "holdfast-tenant": tenant } })).slice(1);
+  for (const { key } of [acme, acme, acme, other])
+    await caller.call("GET", "/v1/keys?a=s3cret", { token: key });
+  vi.advanceTimersByTime(1000);
+  // This attempt belongs in the caller's log, and not in the log of the tenant that it asked for.
+  await caller.call("GET", "/v1/me", { token: acme.key, headers: { "holdfast-tenant": "other" } });
+  expect(await denialsIn("acme")).toMatchObject([
+    { actor: acme.id, target: "GET /v1/keys" },
+    { actor: acme.id, target: "GET /v1/me", reason: expect.stringContaining("(2 earlier") },
+  ]);
+  expect(await denialsIn("other")).toMatchObject([{ actor: other.id }]);
+  expect(await caller.audit()).toEqual([]);
+});
+
+test("a caller limited to prefixes sees its own audit entries, but not key IDs or routes that match a prefix", async () => {
+  const caller = recordingClient(service.options());
+  const other = await caller.newKey();
+  await caller.call("GET", "/v1/keys", { token: other.key });
+  const permissions = { scopes: ["locks:admin" as const], prefixes: [other.id, "GET"] };
+  const admin = await caller.newKey(permissions);
+  const own = await caller.newKey(permissions, admin.key);
+  expect(await caller.audit()).toHaveLength(4);
+  expect(await caller.audit({ token: admin.key })).toMatchObject([{ actor: admin.id, target: own.id }]);
+});
+
+test("the operator's changes to a tenant's keys are kept in that tenant's audit log for 90 days", async () => {
+  const options = service.options();
+  const caller = recordingClient(options);
+  await caller.call("DELETE", `/v1/keys/${(await caller.newKey({ tenant: "acme" })).id}`);
+  const entries = await caller.audit({ headers: { "holdfast-tenant": "acme" } });
+  expect(entries.map(({ action }) => action)).toEqual(["key-created", "key-revoked"]);
+  const ttlSeconds = await service.gateway.command("TTL", `${options.namespace}.acme:svc:audit`);
+  expect(Number(ttlSeconds) / 86_400).toBeCloseTo(90);
+});
