@@ -55,6 +55,10 @@ const projects = Object.entries(GROUPS).map(
       provide: { time, programs, builds },
       retry: time === "real" ? SECOND_TRIES_IN_REAL_TIME : 0,
       isolate: name !== "quick" && name !== "timed",
+      setupFiles: [
+        ...shared.setupFiles,
+        ...(name === "quick" ? ["test/support/virtual-time/leftover-timers-hook.ts"] : []),
+      ],
       sequence: { groupOrder: i + 1 },
     },
   }),
