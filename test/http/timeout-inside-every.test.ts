@@ -83,14 +83,21 @@ onEveryEngine("a timeout inside Hono's every()", (fixture) => {
     expect(result).toEqual(ONLY_RETRY_RUNS);
   });
 
-  it("without every(), middleware can respond first and start the handler later", async () => {
-    const result = await timeOutThenRetry((slow) => [
-      lock(),
-      async (c, next) => {
-        void slow(c, next);
-        return c.text("accepted", 202);
-      },
-    ]);
-    expect(result).toMatchObject({ first: 202, lateRuns: 1 });
-  });
+  it.each([
+    [202, "inside"],
+    [202, "without"],
+    [408, "without"],
+  ] as const)(
+    "middleware can respond with %i %s every() and start the handler later",
+    async (status, place) => {
+      const result = await timeOutThenRetry((slow) => {
+        const respondFirst: MiddlewareHandler = async (c, next) => {
+          void slow(c, next);
+          return c.body(null, status);
+        };
+        return [lock(), place === "inside" ? every(respondFirst) : respondFirst];
+      });
+      expect(result).toMatchObject({ first: status, lateRuns: 1 });
+    },
+  );
 });

@@ -77,7 +77,10 @@ export function trackHandler(
 
   /** A timeout inside `every()` ends the step, but a later part of it may still be running, and then call `next`. */
   function canStartStep(): boolean {
-    return !outcome || !innermostStep.hasSubsteps || isStillProtected(outcome);
+    if (!outcome || !innermostStep.hasSubsteps) return true;
+    // After a response such as a 202, the client won't retry, so skipping the handler would lose the work.
+    const hasReportedSuccess = outcome.handlerResponse?.ok && !outcome.handlerFailure;
+    return hasReportedSuccess || isStillProtected(outcome);
   }
 
   function open(middlewareCall?: StepRun): () => void {
