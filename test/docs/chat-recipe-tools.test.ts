@@ -27,13 +27,14 @@ const text = (delta: string) => [
   { type: "text-delta", id: "1", delta },
   { type: "text-end", id: "1" },
 ];
-const callTool = (toolName: string, toolCallId = "call") =>
-  modelTurn("tool-calls", ...text("Checking."), {
-    type: "tool-call",
-    toolCallId,
-    toolName,
-    input: JSON.stringify(INPUT),
-  });
+const toolCall = (toolName: string, toolCallId: string) => ({
+  type: "tool-call",
+  toolCallId,
+  toolName,
+  input: JSON.stringify(INPUT),
+});
+const callTool = (toolName: string, toolCallId = "call", ...laterParts: object[]) =>
+  modelTurn("tool-calls", ...text("Checking."), toolCall(toolName, toolCallId), ...laterParts);
 
 class BrowserChat extends AbstractChat<UIMessage> {
   constructor(post: (message: UIMessage) => Promise<Response>) {
@@ -54,7 +55,8 @@ class BrowserChat extends AbstractChat<UIMessage> {
 
   /** Answers the latest tool call, and returns the message that the client would send. */
   async respond(approved = true): Promise<UIMessage> {
-    const { approval, toolCallId = "" } = this.lastMessage?.parts.findLast(isToolUIPart) ?? {};
+    const { approval, toolCallId = "" } =
+      this.lastMessage?.parts.filter(isToolUIPart).findLast(({ output }) => !output) ?? {};
     if (approval) await this.addToolApprovalResponse({ id: approval.id, approved });
     else await this.addToolOutput({ tool: "locate", toolCallId, output: "Paris" });
     return structuredClone(this.lastMessage as UIMessage);
@@ -73,14 +75,18 @@ onEveryEngine("the chat guide's tool calls", (f) => {
   });
 
   /** Opens a thread whose reply waits for a tool. `book` needs approval, and `locate` runs in the browser. */
-  async function openChat(tool: "book" | "locate") {
+  async function openChat(tool: "book" | "locate" | "weather", ...laterParts: object[]) {
     const { answer, stop } = await import(path("chat.ts"));
     const doStream = vi
       .fn(async () => modelTurn("stop", ...text("Done.")))
-      .mockResolvedValueOnce(callTool(tool));
+      .mockResolvedValueOnce(callTool(tool, "call", ...laterParts));
     const model = new MockLanguageModelV4({ doStream });
     const execute = vi.fn(async (_input: unknown) => "Table 7");
-    const tools = { book: { inputSchema, needsApproval: true, execute }, locate: { inputSchema } };
+    const tools = {
+      book: { inputSchema, needsApproval: true, execute },
+      locate: { inputSchema },
+      weather: { inputSchema, execute: () => "Sunny" },
+    };
     let saved = "[]";
     const save = vi.fn(async (all: UIMessage[]) => (saved = JSON.stringify(all)));
     const thread = { id: f.name(), load: async () => JSON.parse(saved), save };
@@ -174,6 +180,20 @@ onEveryEngine("the chat guide's tool calls", (f) => {
     await chat.sendMessage({ text: "Never mind." });
     expect(prompt()).toContain("Never mind.");
     expect(prompt()).not.toContain("tool-call");
+  });
+
+  it("doesn't rerun a stopped tool if its approval is resent and another call has a result", async () => {
+    const { chat, send, execute, stop } = await openChat("book", toolCall("weather", "second"));
+    execute.mockImplementationOnce(() => stop().then(() => new Promise(() => {})));
+    const approval = await chat.respond();
+    expect([await send(approval), await send(approval)]).toEqual([200, 400]);
+    expect(execute).toHaveBeenCalledOnce();
+  });
+
+  it("continues after a server-side tool if text follows its call", async () => {
+    const { chat, saved } = await openChat("weather", ...text("One moment."));
+    await chat.sendMessage();
+    expect(saved()).toMatch(/Sunny.*One moment.*Done/);
   });
 
   const editParts = ({ parts }: UIMessage, change: object) => ({
