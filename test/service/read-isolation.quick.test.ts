@@ -52,16 +52,21 @@ onEveryEngine("isolation of reads", (fixture) => {
       { tenant: "acme", isOperator: true },
     ],
   ])("%s", (hidden, caller, neighbor, alone) => {
-    let expected: Map<string, string>;
-    let actual: Map<string, string>;
+    let expected: Map<string, unknown>;
+    let actual: Map<string, unknown>;
     beforeAll(async () => {
       expected = await readEverything(fixture, alone);
       actual = await readEverything(fixture, caller, neighbor);
     });
 
     it.each(READS.map(([path]) => path))(`%s reveals nothing about ${hidden}`, (path) => {
-      expect(actual.get(path)).toBe(expected.get(path));
-      if (!path.includes("b:")) expect(actual.get(path)).toMatch(/ours|a:busy|"grants": 3|locks_held 2/);
+      const response = withoutTimesAndIds(actual.get(path));
+      expect(response).toBe(withoutTimesAndIds(expected.get(path)));
+      if (!path.includes("b:")) expect(response).toMatch(/ours|a:busy|"grants": 3|locks_held 2/);
+    });
+
+    it("P10 no response contains an owner token or attempt ID", () => {
+      expect(JSON.stringify([...actual.values()])).not.toMatch(/(holder|waiter)-(owner|attempt)/);
     });
   });
 });
@@ -70,7 +75,7 @@ async function readEverything(
   fixture: Fixture,
   caller: Caller,
   neighbor?: Caller,
-): Promise<Map<string, string>> {
+): Promise<Map<string, unknown>> {
   await fixture.gateway.command("FLUSHALL");
   // Statistics are grouped by minute.
   await sleep(MINUTE_MS - (Date.now() % MINUTE_MS));
@@ -81,11 +86,11 @@ async function readEverything(
   await Promise.all([ours.useLocksAndJobs(), theirs?.useLocksAndJobs()]);
   if (neighbor?.hasManyLocks) await theirs?.holdManyLocks();
   await sleep(15_000);
-  const responses = new Map<string, string>();
+  const responses = new Map<string, unknown>();
   for (const [path, body] of READS) {
     // The neighbor fills the caches first, unless its key can't use the name.
     await theirs?.send(path, body).catch((error) => expect(String(error)).toContain(": 403 "));
-    responses.set(path, withoutTimesAndIds(await ours.send(path, body)));
+    responses.set(path, await ours.send(path, body));
   }
   return responses;
 }

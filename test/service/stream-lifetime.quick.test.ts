@@ -23,9 +23,9 @@ onEveryEngine("stream lifetimes", (fixture) => {
     ["POST", "/v1/wake-ups", JSON.stringify({ channel: `wake:${"a".repeat(22)}` })],
   ])("%s %s", (method, path, body) => {
     it.each([
-      { when: "within ten minutes if its API key is revoked", isRevoked: true, lifetimeMs: 10 * MINUTE_MS },
-      { when: "when its API key expires", isRevoked: false, lifetimeMs: MINUTE_MS },
-    ])("closes $when", async ({ isRevoked, lifetimeMs }) => {
+      ["within ten minutes if its API key is revoked", true, 10 * MINUTE_MS],
+      ["when its API key expires", false, MINUTE_MS],
+    ])("closes %s", async (_, isRevoked, lifetimeMs) => {
       const { app, call } = startService();
       const { id, key } = await call<CreatedKey>("POST", "/v1/keys", {
         label: "listener",

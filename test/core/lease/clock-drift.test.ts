@@ -7,6 +7,7 @@ import {
   type Locks,
   quorumStore,
   restStore,
+  type Store,
   systemClock,
 } from "../../../packages/sdk/core/index.ts";
 import { TOKEN } from "../../support/fixture.ts";
@@ -78,12 +79,8 @@ function slowClock(rate: number): Clock {
   };
 }
 
-const fetchWithSlowReplies: typeof fetch = (...request) =>
-  fetch(...request).finally(() => sleep(REPLY_DELAY_MS));
-
 const gateways: LockGateway[] = [];
-const connectToNodes = (fetch = globalThis.fetch) =>
-  gateways.map(({ url }) => restStore({ url, token: TOKEN, fetch }));
+const connectToNodes = () => gateways.map(({ url }) => restStore({ url, token: TOKEN }));
 let lockCount = 0;
 
 beforeAll(async () => {
@@ -96,10 +93,10 @@ describe.each([
   ["1% clock drift on one database", undefined],
   ["a quorum's driftFactor", 0.2],
 ])("%s", (drift, driftFactor) => {
-  function connect(clock: Clock, fetch: typeof globalThis.fetch): Locks {
+  function connect(clock: Clock): Locks {
     const store = driftFactor
-      ? quorumStore(connectToNodes(fetch), { driftFactor })
-      : restStore({ url: gateways[0]?.url ?? "", token: TOKEN, fetch });
+      ? quorumStore(connectToNodes(), { driftFactor })
+      : restStore({ url: gateways[0]?.url ?? "", token: TOKEN });
     return createLocks({ store, clock });
   }
 
@@ -107,8 +104,10 @@ describe.each([
     `P1 a lease allows for slow replies and ${drift} after %s`,
     async (_, getLease) => {
       const [name, rate] = [`lock-${++lockCount}`, 1 - (driftFactor ?? 0.01)];
-      const otherClient = connect(systemClock, fetch);
-      const lease = await getLease(connect(slowClock(rate), fetchWithSlowReplies), name, otherClient);
+      const otherClient = connect(systemClock);
+      for (const { faults } of gateways) faults.latency({ requestMs: 0, replyMs: REPLY_DELAY_MS });
+      const lease = await getLease(connect(slowClock(rate)), name, otherClient);
+      for (const { faults } of gateways) faults.clear();
       const trustedUntil = Date.now() + lease.remainingMs() / rate;
       const { holders } = await otherClient.inspect(name);
       await lease.release();
@@ -117,4 +116,17 @@ describe.each([
       expect(marginMs).toBeLessThan(1000);
     },
   );
+});
+
+it("P1 extend() times a lease from its earliest request if its locks need more than one", async () => {
+  const [store] = connectToNodes() as [Store];
+  let extendCount = 0;
+  const run: Store["run"] = async (script, ...rest) => {
+    if (script.name === "extend" && ++extendCount > 1) await sleep(2000);
+    return store.run(script, ...rest);
+  };
+  const names = Array.from({ length: 60 }, (_, i) => `part-${i}`);
+  const lease = await createLocks({ store: { ...store, run } }).acquireAll(names, { ttlMs });
+  extendCount = 0;
+  expect(await lease.extend(2 * ttlMs)).toBeLessThan(2 * ttlMs - 2000);
 });
