@@ -78,6 +78,15 @@ onEveryEngine("a timeout inside Hono's every()", (fixture) => {
     });
   });
 
+  it("the handler doesn't start after its lock is released, even if the app reports errors as 200", async () => {
+    const always200: MiddlewareHandler = async (c, next) => {
+      await next();
+      c.res = new Response();
+    };
+    const result = await timeOutThenRetry((slow) => [always200, every(lock(), throwAfterTimeout(408), slow)]);
+    expect(result).toEqual({ ...ONLY_RETRY_RUNS, first: 200 });
+  });
+
   it("a lock acquired after the idempotency key was released is freed for the retry", async () => {
     const result = await timeOutThenRetry((slow) => [every(guard(), throwAfterTimeout(408), slow, lock())]);
     expect(result).toEqual(ONLY_RETRY_RUNS);
@@ -85,6 +94,7 @@ onEveryEngine("a timeout inside Hono's every()", (fixture) => {
 
   it.each([
     [202, "inside"],
+    [303, "inside"],
     [202, "without"],
     [408, "without"],
   ] as const)(

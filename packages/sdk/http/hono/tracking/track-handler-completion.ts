@@ -79,7 +79,7 @@ export function trackHandler(
   function canStartStep(): boolean {
     if (!outcome || !innermostStep.hasSubsteps) return true;
     // After a response such as a 202, the client won't retry, so skipping the handler would lose the work.
-    const hasReportedSuccess = outcome.handlerResponse?.ok && !outcome.handlerFailure;
+    const hasReportedSuccess = !outcome.handlerFailure && c.finalized && c.res.status < 400;
     return hasReportedSuccess || isStillProtected(outcome);
   }
 
