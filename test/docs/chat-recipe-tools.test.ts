@@ -190,6 +190,17 @@ onEveryEngine("the chat guide's tool calls", (f) => {
     expect(execute).toHaveBeenCalledOnce();
   });
 
+  it("doesn't rerun a stopped tool if its approval is resent with another call's result", async () => {
+    const { chat, send, execute, stop } = await openChat("book", toolCall("book", "second"));
+    execute.mockImplementation(() => stop().then(() => new Promise(() => {})));
+    for (const { approval } of chat.lastMessage?.parts.filter(isToolUIPart) ?? [])
+      await chat.addToolApprovalResponse({ id: approval?.id ?? "", approved: true });
+    expect(await send({ ...chat.lastMessage })).toBe(200);
+    await chat.addToolOutput({ tool: "book", toolCallId: "second", output: "Table 7" });
+    expect(await send({ ...chat.lastMessage })).toBe(400);
+    expect(execute).toHaveBeenCalledTimes(2);
+  });
+
   it("continues after a server-side tool if text follows its call", async () => {
     const { chat, saved } = await openChat("weather", ...text("One moment."));
     await chat.sendMessage();
