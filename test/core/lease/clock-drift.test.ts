@@ -118,15 +118,21 @@ describe.each([
   );
 });
 
-it("P1 extend() times a lease from its earliest request if its locks need more than one", async () => {
-  const [store] = connectToNodes() as [Store];
-  let extendCount = 0;
-  const run: Store["run"] = async (script, ...rest) => {
-    if (script.name === "extend" && ++extendCount > 1) await sleep(2000);
-    return store.run(script, ...rest);
-  };
-  const names = Array.from({ length: 60 }, (_, i) => `part-${i}`);
-  const lease = await createLocks({ store: { ...store, run } }).acquireAll(names, { ttlMs });
-  extendCount = 0;
-  expect(await lease.extend(2 * ttlMs)).toBeLessThan(2 * ttlMs - 2000);
-});
+it.each([
+  ["many", 60, 10],
+  ["long", 25, 500],
+])(
+  "P1 extend() times a lease from its earliest request if %s names need more than one",
+  async (_, count, nameLength) => {
+    const [store] = connectToNodes() as [Store];
+    let extendCount = 0;
+    const run: Store["run"] = async (script, ...rest) => {
+      if (script.name === "extend" && ++extendCount > 1) await sleep(2000);
+      return store.run(script, ...rest);
+    };
+    const names = Array.from({ length: count }, (_, i) => `part-${i}`.padEnd(nameLength, "x"));
+    const lease = await createLocks({ store: { ...store, run } }).acquireAll(names, { ttlMs });
+    extendCount = 0;
+    expect(await lease.extend(2 * ttlMs)).toBeLessThan(2 * ttlMs - 2000);
+  },
+);
