@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import { possibleOnceKeys } from "../../packages/sdk/http/derive-once-key.ts";
 import { idempotent, onceKeyOfRequest } from "../../packages/sdk/http/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
@@ -28,3 +29,12 @@ it.each(["", undefined, null, Number.NaN, {}])(
     await expect(onceKeyOfRequest("ann", value as never)).rejects.toMatchObject(refusal);
   },
 );
+
+it("a caller and key typed into the CLI match a numeric scope and nested wrappers, but no other caller", async () => {
+  const stored = await onceKeyOfRequest(42, "order-7");
+  expect(await possibleOnceKeys("42", '"order-7"')).toEqual(
+    expect.arrayContaining([stored, `${stored}:inner:inner`]),
+  );
+  expect(await possibleOnceKeys("042", '"order-7"')).not.toContain(stored);
+  expect(await possibleOnceKeys("ann", "a, b")).toContain(await onceKeyOfRequest("ann", "a, b"));
+});

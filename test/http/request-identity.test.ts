@@ -37,7 +37,7 @@ const contentType = (type: string): Variation => ({ headers: { "content-type": t
 const scopeOf = (caller: unknown): Variation => ({ scope: () => caller as string });
 const keyOf = (key: unknown): Variation => ({ key: () => key as string });
 const account = (id: string): Variation => ({
-  fingerprintHeaders: ["X-Account"],
+  fingerprintHeaders: ["X-Account", "Content-Type"],
   headers: { "x-account": id },
 });
 
@@ -58,6 +58,7 @@ it.each<[string, Variation, Variation]>([
   ["the key header of one custom key", keyOf("evt"), { ...keyOf("evt"), ...keyHeader("other") }],
   ["the origin", {}, { url: "http://other.test/pay" }],
   ["the content type's spelling", contentType("text/csv"), contentType('Text/CSV; charset="UTF-8";')],
+  ["a default charset", contentType("text/csv;charset=utf8"), contentType("text/csv")],
   ["the form's boundary", form("a"), form("a")],
 ])("idempotent() replays the response if requests differ only in %s", async (_, first, second) => {
   expect(await send(first, second)).toEqual(["run 1", "run 1"]);

@@ -54,6 +54,31 @@ onEveryEngine("idempotent() when a changed request reuses a key", (fixture) => {
     expect([await summarizeError(await send("right")), runs]).toEqual(["422 key-reused", ["wrong"]]);
   });
 
+  it("returns 422 key-reused if the first response was a 400 whose stream may still be doing work", async () => {
+    const init = { status: 400, headers: { "content-type": "text/event-stream" } };
+    const { send, runs } = route(() => new Response(new ReadableStream(), init));
+    const { body } = await send("wrong");
+    await vi.waitFor(
+      async () => expect(await summarizeError(await send("wrong"))).toBe("409 answer-not-kept"),
+      15_000,
+    );
+    expect([await summarizeError(await send("right")), runs]).toEqual(["422 key-reused", ["wrong"]]);
+    void body?.cancel();
+  });
+
+  it("still replays a second 400 that was stored while a slower request was releasing the first", async () => {
+    const { send, runs } = route(withStatus(400));
+    await send("wrong");
+    const slow = newOnce();
+    const forget: Once["forget"] = slow.forget;
+    vi.spyOn(slow, "forget").mockImplementationOnce(async (key, options) => {
+      await send("wrong too");
+      return forget(key, options);
+    });
+    expect((await send("wrong too", { once: () => slow })).status).toBe(400);
+    expect(runs).toEqual(["wrong", "wrong too"]);
+  });
+
   it("runs only one of six concurrent corrected requests", async () => {
     const { send, runs } = route(withStatus(400));
     await send("wrong");

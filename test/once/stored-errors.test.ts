@@ -10,6 +10,7 @@ onEveryEngine("error storage", (f) => {
   const error = new TypeError("GET /report?page=2&token=s3cret failed", {
     cause: new Error("no route to postgres://ann:s3cret@db.example"),
   });
+  Object.assign(error, { body: "s3cret", config: { auth: "s3cret" } });
   const fail = () => Promise.reject(error);
 
   it("stores a cron job's error with its causes and with secrets redacted, and rethrows the original", async () => {

@@ -1,4 +1,5 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { restDatabase } from "./database-client.ts";
 import { classifyHost, createRedactor } from "./redact-secrets.ts";
 
 describe("redaction of server messages in the doctor report", () => {
@@ -37,6 +38,10 @@ describe("redaction of server messages in the doctor report", () => {
     expect(createRedactor(`redis://${login}@localhost`)(`${password} or ${password}`)).toBe("… or …");
   });
 
+  it("redacts a user name that contains the password", () => {
+    expect(createRedactor("redis://ann-horse:horse@localhost")("no user ann-horse")).toBe("no user …");
+  });
+
   it("redacts a secret that spans the truncation point", () => {
     expect(clean(`${"word ".repeat(39)}AYNgAS2553`)).toMatch(/word …$/);
   });
@@ -57,4 +62,12 @@ it.each([
   ["https://upstash.io.example.com", "another host"],
 ])("classifyHost describes %s as '%s'", (url, kind) => {
   expect(classifyHost(url)).toBe(kind);
+});
+
+it("the doctor redacts the token and host if a REST server's error echoes them", async () => {
+  vi.stubGlobal("fetch", async () => Response.json({ error: "ERR no s3cret at db.example" }));
+  onTestFinished(() => void vi.unstubAllGlobals());
+  expect(await restDatabase("https://db.example", "s3cret").ask(["PING"])).toEqual({
+    error: "ERR no … at …",
+  });
 });

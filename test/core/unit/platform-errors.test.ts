@@ -1,6 +1,7 @@
 import { Redis } from "@upstash/redis";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { createClient } from "../../../packages/sdk/client/index.ts";
+import { toHoldfastError } from "../../../packages/sdk/client/transport/error-responses.ts";
 import { createLocks, quorumStore, restStore } from "../../../packages/sdk/core/index.ts";
 import { safeErrorMessage } from "../../../packages/sdk/core/store/redact-secrets.ts";
 import { durableObjectStore } from "../../../packages/sdk/stores/durable-object/index.ts";
@@ -94,6 +95,29 @@ it("quorumStore includes a failed node's error message in its own error", async 
   );
 });
 
+it.each([200, 400])("upstashStore redacts its token if an error with status %i echoes it", async (status) => {
+  vi.stubGlobal("fetch", async () => Response.json({ error: "ERR echo hunter2" }, { status }));
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const store = upstashStore(new Redis({ url: options.url, token: "hunter2" }), { retry: options.retry });
+  await expect(createLocks({ store }).inspect("invoice")).rejects.toThrow("ERR echo …");
+});
+
+it("quorumStore redacts credentials in an error that a node passes through", async () => {
+  const errors = [
+    new Error("wrong password hunter2"),
+    new TypeError("fetch failed"),
+    new TypeError("fetch failed"),
+  ];
+  const nodes = errors.map((error) => storeOver(() => Promise.reject(error)));
+  const { message } = await failureOf(createLocks({ store: quorumStore(nodes) }).inspect("invoice"));
+  expect(message).toContain("wrong password …");
+  expect(message).not.toContain("hunter2");
+});
+
+it("the error that React hooks and watchers report has credentials redacted from its message", () => {
+  expect(toHoldfastError(new Error("wrong password hunter2")).message).toMatch(/wrong password …\.$/);
+});
+
 it("a TCP store reports the Redis client's error message with command arguments redacted", async () => {
   const send = createTransportSend({
     send: () => Promise.reject(new Error("Connection is closed. Dropped hunter2")),
@@ -123,6 +147,11 @@ describe("durableObjectStore", () => {
   it("includes the body of the development server's 503 response in the error", async () => {
     const locks = locksOver(async () => new Response('Worker "shop-locks" not found.', { status: 503 }));
     await expect(locks.inspect("invoice")).rejects.toThrow('Worker "shop-locks" not found');
+  });
+
+  it("redacts the request if a 503 response echoes it", async () => {
+    const locks = locksOver(async () => new Response("no route for invoice", { status: 503 }));
+    await expect(locks.inspect("invoice")).rejects.toThrow("no route for …");
   });
 
   it.each([(message: string) => new Error(message), overloaded])(

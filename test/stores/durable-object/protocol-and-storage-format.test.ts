@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
+import { mutex, UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
 import { lockCommands } from "../../../packages/sdk/core/commands/lock-scripts.ts";
 import { createGuard, createLocks } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
@@ -171,7 +171,7 @@ describe("a command that fails partway", () => {
     const terms = { ...UNQUEUED_TERMS, ttlMs: 1000, claimMs: 5000 };
     const ask = (attempt: string, weight: number) =>
       commands.acquire(
-        { name: "pool", kind: "semaphore", capacity: 2, weight },
+        { ...mutex("pool"), kind: "semaphore", capacity: 2, weight },
         { attempt, owner: attempt },
         terms,
         "wait",
@@ -223,9 +223,9 @@ describe("data larger than one SQLite row", { timeout: 180_000 }, () => {
     const { locks, sql } = newNamespace();
     const laterParts = () => sql("SELECT id FROM holdfast WHERE id % 1000 > 0");
     await locks.update("key", () => "small");
-    // Just over one row. In one of the two cases, the split falls inside a surrogate pair.
-    for (const start of ["", "x"]) {
-      const value = start + "😀".repeat(300_000);
+    // Just over one row. In one of the three cases, the split falls inside a surrogate pair.
+    for (const start of ["", "x", "xx"]) {
+      const value = start + "😀x".repeat(200_000);
       await locks.update("key", () => value);
       expect(await laterParts()).toHaveLength(1);
       expect(await locks.update("key", (read) => (read === value ? "same" : "other"))).toBe("same");

@@ -74,6 +74,9 @@ describe("fetchFailure's protection of secrets", () => {
       new Error("no network failure", { cause: { request: { headers: new Headers({ a: SENT.token }) } } }),
     ],
     ["contains the lease's owner token", new Error(`no network failure: ${OWNER}`)],
+    ["quotes the start of a command", new Error(`sent EVALSHA ${"f".repeat(40)}`)],
+    ["has the token in an inherited message", new DOMException(SENT.token)],
+    ["has the token as its cause's code", new Error("failed", { cause: { code: SENT.token } })],
     ["has the request attached", named("AxiosError", "failed", { config: SENT })],
     [
       "is too large to search for secrets",
@@ -102,4 +105,11 @@ describe("fetchFailure's protection of secrets", () => {
 it("networkFailure marks even an unrecognized error as retryable and keeps it as the cause", () => {
   const error = new Error("whatever");
   expect(networkFailure(error, SENT)).toMatchObject({ retry: "network", cause: error });
+});
+
+it("networkFailure masks parts of the token, body, and URL in the message that it quotes", () => {
+  const sent = { token: "first.second", body: '["third"]', url: "https://db.example/fourth" };
+  expect(networkFailure(new Error("lost second and third and fourth today"), sent).text).toBe(
+    "the connection failed: lost … and … and … today",
+  );
 });

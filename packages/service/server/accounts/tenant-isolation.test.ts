@@ -83,6 +83,16 @@ describe("tenant isolation", () => {
     expect(own.json.tenant).toBe("acme");
   });
 
+  test("a tenant is rejected if its namespace would exceed 64 characters", async () => {
+    const { call } = recordingClient({ ...service.options(), namespace: "n".repeat(59) });
+    const statusesFor = async (tenant: string): Promise<number[]> => [
+      (await call("GET", "/v1/me", { headers: { "holdfast-tenant": tenant } })).status,
+      (await call("POST", "/v1/keys", { body: { label: "new", scopes: ALL, tenant } })).status,
+    ];
+    expect(await statusesFor("acme")).toEqual([200, 201]);
+    expect(await statusesFor("acme2")).toEqual([422, 422]);
+  });
+
   test("crafted lock names cannot reach another tenant's Redis keys", async () => {
     const { fence } = await leaseOf(acme.key, "x");
     for (const name of [".acme:{x}", "}.acme:{x", "../acme:{x}", ":{x}", "x}:queue", "svc:keys"]) {
