@@ -173,10 +173,18 @@ function damaged(value: unknown, damage: { at: number; value: unknown; extra: bo
   return { ...value, [key]: damage.value };
 }
 
+/** Joins a held lock's queue. Some seeds never generate a valid request that does. */
+function joinQueue(): Drawn {
+  const inQueue = { channel: `wake:${"c".repeat(22)}`, nonce: "nonce-of-the-waiter", forMs: 10_000 };
+  const value = { attemptId: "attempt-that-waits", owner: "owner-that-waits", inQueue };
+  const headers = { authorization: `Bearer ${OPERATOR_KEY}`, "content-type": "application/json" };
+  return { method: "POST", path: "/v1/locks/busy/acquire", headers, body: JSON.stringify(value), value };
+}
+
 test("every response to a random request matches the OpenAPI spec", { timeout: 120_000 }, async () => {
   const statuses = new Set<number>();
   // Make some requests hit a held lock or a name already used by another kind of primitive.
-  for (const name of ["a", "b"])
+  for (const name of ["a", "b", "busy"])
     await send(app, "POST", `/v1/locks/${name}/acquire`, { body: { ttlMs: 600_000 } });
   await send(app, "POST", "/v1/latches/tab:1/count-down", { body: { count: 3 } });
   for (const operation of operations)
@@ -190,7 +198,9 @@ test("every response to a random request matches the OpenAPI spec", { timeout: 1
         statuses.add(response.status);
         checkResponse(operation, drawn, response, text);
       }),
-      { numRuns: RUNS },
+      operation.path === "/v1/locks/{name}/acquire"
+        ? { numRuns: RUNS + 1, examples: [[joinQueue()]] }
+        : { numRuns: RUNS },
     );
   // The random requests must cover successes and each kind of error.
   for (const status of [200, 201, 202, 204, 400, 401, 409, 415, 422]) expect([...statuses]).toContain(status);
