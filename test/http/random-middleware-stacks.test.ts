@@ -143,6 +143,15 @@ const PLAIN_SCENE: Scene = {
 const RARE_SCENES: Scene[] = [
   // A 503 releases the key even without Retry-After.
   { ...PLAIN_SCENE, runs: [{ ...SUCCESS, answer: { status: 503, retryAfter: false } }, SUCCESS] },
+  // The handler must not inherit a race's 408 after `timeoutMs` has elapsed too.
+  {
+    ...PLAIN_SCENE,
+    shape: "combined",
+    between: [{ kind: "a race with c.status", answer: REFUSAL }],
+    lockComesFirst: true,
+    timeoutMs: TIMEOUT_MS,
+    runs: [{ ...SUCCESS, how: "c.json without a status", durationMs: 400 }, SUCCESS],
+  },
   // A race swallows the 504 that `idempotency` throws while it's reading the handler's body.
   {
     ...PLAIN_SCENE,

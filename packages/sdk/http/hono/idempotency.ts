@@ -13,7 +13,7 @@ import { chooseWhatToStore } from "./choose-stored-response.ts";
 import { asRefusal, dropResponse, Refusal } from "./middleware-http-exception.ts";
 import { readBody } from "./read-request-body.ts";
 import { type DefaultStoreOptions, getPlatformContext, type StoreOptions } from "./store-options.ts";
-import { readHeaders } from "./tracking/headers-after-timeout.ts";
+import { isolateHeaders, readHeaders } from "./tracking/headers-after-timeout.ts";
 import { unwrapContext } from "./tracking/mounted-app-responses.ts";
 import { type HandlerTracker, trackHandler } from "./tracking/track-handler-completion.ts";
 
@@ -120,7 +120,12 @@ async function handleRequest<E extends Env>(
         handlerTracker.respondedEarly,
         waitForBufferTimeout(readyToSend.promise),
       ]);
-      return { verdict, responseDue, onStored: responseStored.resolve, abandon: () => void dropResponse(c) };
+      return {
+        verdict,
+        responseDue,
+        onStored: responseStored.resolve,
+        abandon: () => dropHandlerResponse(c),
+      };
     },
   });
   if (typeof guardResult !== "string") {
@@ -132,6 +137,15 @@ async function handleRequest<E extends Env>(
   if ("bodyError" in storageDecision) throw storageDecision.bodyError;
   if (handlerTracker && c.finalized) recordResponseOrigin(c.res, guard, c.req.raw);
   return undefined;
+}
+
+/**
+ * Keeps a timeout's response, which shows that the running handler is late. Otherwise, the handler could inherit that
+ * timeout's status or Retry-After, and release the key.
+ */
+function dropHandlerResponse(c: Context): void {
+  const isTimeoutResponse = c.finalized && c.res.status >= 400 && isolateHeaders(c).isStepRunning;
+  if (!isTimeoutResponse) dropResponse(c);
 }
 
 /** Adds headers set by upstream middleware. As in the first response, the handler's headers take precedence. */
