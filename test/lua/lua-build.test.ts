@@ -150,7 +150,7 @@ describe("build-time specialization of Form.encode and Form.decode", () => {
           expect(run(built, fields.join(separator))).toEqual(expected);
           outcomes.add(Array.isArray(expected));
         }),
-        { seed: 1, numRuns: 500 },
+        { numRuns: 500 },
       );
       expect(outcomes).toEqual(new Set([true, false]));
     },

@@ -9,7 +9,7 @@ import { type Network, OUTAGES, outcomeOf, slowStore } from "./slow-store.ts";
 // Checks each sentence of "Retries and timeouts" in docs/guarantees.md.
 
 const TTL_MS = 30_000;
-const RUNS = { seed: 1, numRuns: 50 };
+const RUNS = { numRuns: 50 };
 const between = (min: number, max: number) => fc.integer({ min, max });
 const seed = between(1, 1_000_000);
 /** Even numbers, so each direction takes whole milliseconds. Timers round up, so `belowMs` itself is too slow. */

@@ -201,7 +201,7 @@ describe("formatError redaction of random secret keys", () => {
     .map(([seed, bytes, encoding]) =>
       createHash("sha512").update(`${seed}`).digest().subarray(0, bytes).toString(encoding),
     );
-  const RUNS = { seed: 1, numRuns: 2000 };
+  const RUNS = { numRuns: 2000 };
 
   it("redacts the whole key if the message contains it in a known credential format", () => {
     const property = fc.property(keys, fc.constantFrom(...FORMS), (key, [before, secret, after]) => {
