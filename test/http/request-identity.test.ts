@@ -132,3 +132,39 @@ it("a request's once key keeps its format, so responses stored before an upgrade
   const hash = createHash("sha256").update('[42,"order-7"]').digest("hex");
   expect(await onceKeyOfRequest(42, "order-7")).toBe(`http:${hash}`);
 });
+
+describe("idempotent() inside another idempotent()", () => {
+  const post = (key = "order-7"): Request =>
+    new Request("https://shop.test/", {
+      method: "POST",
+      headers: { authorization: "ann", "idempotency-key": key },
+    });
+
+  it("keeps users separate if both share a scope function that identifies the user only in between", async () => {
+    const users = ["ann", "bob"];
+    const signedIn = new Map<Request, string | undefined>();
+    const options = { store: memoryStore(), scope: (request: Request) => signedIn.get(request) ?? "guest" };
+    const inner = idempotent((request: Request) => new Response(signedIn.get(request)), options);
+    const outer = idempotent((request: Request) => {
+      signedIn.set(request, users.shift());
+      return inner(request);
+    }, options);
+    for (const user of ["ann", "bob"]) expect(await (await outer(post())).text()).toBe(user);
+  });
+
+  it.each<[string, number, IdempotentOptions<[Request]>, (first: Request) => Request]>([
+    ["the same Request object is sent twice", 200, {}, (first) => first],
+    ["the header changes but the outer custom key doesn't", 200, keyOf("evt"), () => post("other")],
+    ["only the outer wrapper remembers a 503", 503, { remember: () => true }, () => post()],
+  ])("runs the handler once if %s", async (_, status, outerOptions, retryOf) => {
+    const store = memoryStore();
+    let runs = 0;
+    const inner = idempotent((_request: Request) => Response.json(++runs, { status }), {
+      store,
+      ...scopeOf(7),
+    });
+    const outer = idempotent(inner, { store, ...outerOptions });
+    const first = post();
+    for (const request of [first, retryOf(first)]) expect(await (await outer(request)).json()).toBe(1);
+  });
+});

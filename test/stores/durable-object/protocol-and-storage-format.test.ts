@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
-import { mutex, UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
+import { UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
 import { lockCommands } from "../../../packages/sdk/core/commands/lock-scripts.ts";
 import { createGuard, createLocks } from "../../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../../packages/sdk/cron/index.ts";
@@ -171,7 +171,7 @@ describe("a command that fails partway", () => {
     const terms = { ...UNQUEUED_TERMS, ttlMs: 1000, claimMs: 5000 };
     const ask = (attempt: string, weight: number) =>
       commands.acquire(
-        { ...mutex("pool"), kind: "semaphore", capacity: 2, weight },
+        { name: "pool", mode: "shared", kind: "semaphore", capacity: 2, weight },
         { attempt, owner: attempt },
         terms,
         "wait",

@@ -75,7 +75,7 @@ describe("fetchFailure's protection of secrets", () => {
     ],
     ["contains the lease's owner token", new Error(`no network failure: ${OWNER}`)],
     ["quotes the start of a command", new Error(`sent EVALSHA ${"f".repeat(40)}`)],
-    ["has the token in an inherited message", new DOMException(SENT.token)],
+    ["has the token in an inherited message", Object.assign(new DOMException(SENT.token), { stack: "" })],
     ["has the token as its cause's code", new Error("failed", { cause: { code: SENT.token } })],
     ["has the request attached", named("AxiosError", "failed", { config: SENT })],
     [

@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { redact, redactToken, safeErrorMessage } from "./redact-secrets.ts";
+import { safeServerMessage } from "./server-error.ts";
 
 const OWNER = "Xq3vB_7kLm9-ZpR2sTuVw0";
 const SENT = ["shop:{a}", `order-4711 ${OWNER} 30000`, '{"iban":"DE89370400440532"}', "пароль hunter22"];
@@ -45,4 +46,8 @@ it.each(["password", "pwd", "secret", "token", "key", "Authorization:", "Bearer"
 
 it.each(["db.example", "ann:horse", "ann@db", 'pin="12"'])("safeErrorMessage removes %s", (word) => {
   expect(safeErrorMessage(`tried ${word} twice`)).toBe("tried … twice");
+});
+
+it("safeServerMessage removes an argument even if it's a plain word", () => {
+  expect(safeServerMessage("no room for horse here", ["horse"])).toBe("no room for … here");
 });

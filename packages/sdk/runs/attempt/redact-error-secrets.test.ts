@@ -25,6 +25,7 @@ it.each([
 it.each([
   ...["Password", "secret", "token", "apikey", "api_key"].map((label) => [`${label}: ***`, "a+/.=-1"]),
   ["password: ***", "abcde1"],
+  ["Authorization:***", "Basic dXNlcjpw"],
   ["Bearer ***", "aB3dE6"],
   ["Bearer ***", "a1+/.=:~-_b"],
   ["Bearer ***", "abcdefghijklmnopqrstu"],
@@ -49,6 +50,7 @@ const storedCause = (cause: unknown): string =>
 it.each([
   ..."Password passphrase pwd secret token key credentials authorization bearer cookie params".split(" "),
   ..."\"'`=‘“",
+  "'staple",
 ])("a stored cause omits plain words that follow %s", (marker) => {
   expect(storedCause("wrong correct horse")).toBe("wrong correct horse");
   expect(storedCause(`wrong ${marker} correct horse`)).toMatch(/^wrong (\w+ )?\*\*\*$/);

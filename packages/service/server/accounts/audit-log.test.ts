@@ -54,3 +54,15 @@ test("the operator's changes to a tenant's keys are kept in that tenant's audit 
   const ttlSeconds = await service.gateway.command("TTL", `${options.namespace}.acme:svc:audit`);
   expect(Number(ttlSeconds) / 86_400).toBeCloseTo(90);
 });
+
+test("the audit log keeps about 10,000 entries and truncates long text, so denials can't fill the database", async () => {
+  const options = service.options();
+  const caller = recordingClient(options);
+  const logKey = `${options.namespace}:svc:audit`;
+  const fill = "for _ = 1, 11000 do redis.call('XADD', KEYS[1], '*', 'entry', '{}') end";
+  await service.gateway.command("EVAL", fill, "1", logKey);
+  const { key: token } = await caller.newKey({ prefixes: ["web:"] });
+  await caller.call("GET", `/v1/locks/${"a".repeat(500)}`, { token });
+  expect((await caller.audit()).at(-1)?.target).toHaveLength(512);
+  expect(await service.gateway.command("XLEN", logKey)).toBeCloseTo(10_000, -3);
+});
