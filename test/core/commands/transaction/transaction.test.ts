@@ -135,6 +135,12 @@ onEveryEngine("transaction", (fixture) => {
       expect([fn.mock.calls, await holders(ada)]).toEqual([[], []]);
     });
 
+    it("a failed write's error omits the key and argument that Redis quotes", async () => {
+      const [{ locks }, key] = [fixture.client(), fixture.name()];
+      const failed = locks.transaction(key, [], () => [["XCLAIM", key, "s3cret", "ada", 0, "1-1"]]);
+      await expect(failed).rejects.toThrow("No such key … or consumer group …");
+    });
+
     it("a failed write keeps earlier writes, skips later ones, and releases the locks", async () => {
       const [ada, bob] = [await account(50), await account(0)];
       const error = await fixture
