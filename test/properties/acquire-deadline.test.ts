@@ -55,6 +55,15 @@ describe("acquire and acquireAll on a free lock", () => {
     );
   });
 
+  it("succeed if an outage and waitMs both end shortly before the 5 seconds allowed for a response", async () => {
+    for (let waitMs = 4000; waitMs <= 5000; waitMs += 100) {
+      const { clock, locks } = duringOutage(1, 444, ["503"], waitMs);
+      expect((await outcomeOf(clock, CALLS.acquire(locks, waitMs), TTL_MS)).outcome, `waitMs ${waitMs}`).toBe(
+        "ok",
+      );
+    }
+  });
+
   it("fail in a permanent outage after at least waitMs and at most max(waitMs, 5 s) + 0.5 s", async () => {
     const scenes = fc.record({ seed, call: calls, waitMs: waits, roundTripMs: roundTrips(500), kinds });
     await fc.assert(

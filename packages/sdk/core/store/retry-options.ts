@@ -63,6 +63,7 @@ export function createRetrySchedule(
     // Leave time to retry a lost request.
     firstTryMs: canRetry ? Math.min(firstTryMs, requestTimeoutMs(retryWindowMs)) : firstTryMs,
     maxTryMs: timeoutMs,
+    patienceMs,
     spread: options.spread,
   };
 }

@@ -27,6 +27,7 @@ export interface RetrySchedule extends BackoffRange {
   readonly maxTryMs: number;
   /** Number of retries that the request gets even if its caller isn't willing to wait. */
   readonly retries: number;
+  readonly patienceMs?: number | undefined;
   readonly spread?: RunOptions["spread"];
 }
 
@@ -42,9 +43,11 @@ export function attemptTimeoutMs(
   attemptNumber: number,
   sendOffsetMs: number,
 ): number {
-  const { deadlineMs, lastTryMs, firstTryMs, maxTryMs } = schedule;
+  const { deadlineMs, lastTryMs, firstTryMs, maxTryMs, patienceMs = deadlineMs } = schedule;
   const lastTryOffsetMs = deadlineMs - lastTryMs;
-  const attemptEndOffsetMs = sendOffsetMs < lastTryOffsetMs ? lastTryOffsetMs : deadlineMs;
+  // An attempt sent after the caller's wait may not be retried, so it uses the reserved time instead of being cut short.
+  const isLastTry = sendOffsetMs >= lastTryOffsetMs - (sendOffsetMs >= patienceMs ? lastTryMs : 0);
+  const attemptEndOffsetMs = isLastTry ? deadlineMs : lastTryOffsetMs;
   return Math.min(firstTryMs * 2 ** (attemptNumber - 1), maxTryMs, attemptEndOffsetMs - sendOffsetMs);
 }
 
