@@ -35,6 +35,8 @@ it.each([
   ["{ secret: '***' }", "two\nlines"],
   ["redis://***@db.example", "ann:12ab/cd"],
   ["redis://***@db.example", "ann:123456"],
+  ["postgres://***@db.example:5432/shop", "ann:9/yQkdAx/b/2n3n20ir4"],
+  ["postgres://***@db.example:5432/shop", "ann:4+y4g8V/l/EFcZcJVTMscH8="],
 ])("a stored error has all of each secret redacted if %j contains %j", (form, secret) => {
   const redacted = `sent ${form} and then ${form} again`;
   expect(formatError(redacted.replaceAll("***", secret))).toBe(redacted);

@@ -11,6 +11,8 @@ const SECRET_PATTERNS = [
   // URL credentials. A password may contain an unescaped slash. But a number between the colon and a slash is read as a
   // port, so `https://host:8080/@name` isn't redacted.
   /(:\/\/)(?:[^\s/?":[]*:(?!\d+\b|\s)(?:(?!:\/\/)[^@\n])*(?=@)(?:(?!:\/\/)\S)*|[^\s/?"]*)(?=@)/g,
+  // Outside HTTP, paths rarely contain an @, so that number is more likely the start of a base64 password.
+  /((?<!https?):\/\/)[^\s/?":[]*:\d[\w+/=-]*(?=@)/g,
   // Telegram, Discord, and Slack put tokens in the path.
   /(\/bot\d+:|\/api\/webhooks\/\d+\/|hooks\.slack\.com(?:\/\w+){1,4}\/)[\w-]+/g,
   // A URL or form parameter, an environment variable, or part of a connection string.
