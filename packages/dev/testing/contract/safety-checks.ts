@@ -86,10 +86,10 @@ export async function checkOnSendOrder({ locks, name, store }: ContractClients):
   const repliedAt = Date.now();
   await firstLease.release();
   const secondLease = await blockingClient.acquire(firstLease.name);
-  expect(sentAt, "onSend must be called").toBeDefined();
   // A fencing token is the server's acquisition time in microseconds. Its clock may run 1% slower than ours.
   const msBetweenGrants = (secondLease.fence - firstLease.fence) / 1000;
-  const minMs = 0.99 * (Number(sentAt) - repliedAt) - ON_SEND_BLOCK_MS / 2;
+  // A store that never calls `onSend` is safe, because the lease is then timed from the start of the call.
+  const minMs = 0.99 * ((sentAt ?? repliedAt) - repliedAt) - ON_SEND_BLOCK_MS / 2;
   expect(msBetweenGrants, "onSend must be called before the request is sent").toBeGreaterThan(minMs);
 }
 

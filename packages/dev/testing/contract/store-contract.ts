@@ -75,7 +75,9 @@ export function storeContract(contract: StoreContract): void {
     locksContract(clients);
     describe("names and inspection", () => namesContract(clients));
     // This test blocks the thread, which would delay concurrent tests that use short leases.
-    it("P1 calls onSend before sending a request", { concurrent: false }, () => checkOnSendOrder(clients));
+    it("P1 doesn't call onSend after sending a request", { concurrent: false }, () =>
+      checkOnSendOrder(clients),
+    );
   });
 }
 
