@@ -18,7 +18,8 @@ onEveryEngine("lockedIfPossible options and callback", (f) => {
     async function observe(request: typeof lockedIfPossible) {
       const [{ locks, events, network }, name] = [await f.warmClient({ defaults }), f.name()];
       const holder = await (await f.warmClient()).locks.acquire(name);
-      const released = sleep(4000).then(() => holder.release());
+      // Release before the first heartbeat poll. Its time is random, so only one of the two calls might send it.
+      const released = sleep(3500).then(() => holder.release());
       const places: string[] = [];
       const options = { ...given, onPlace: (place: string) => places.push(place) };
       const result = await request(locks, name, options, (lease) => [lease?.metadata]).catch(
