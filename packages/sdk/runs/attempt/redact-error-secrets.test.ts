@@ -35,6 +35,7 @@ it.each([
   ["{ secret: '***' }", "two\nlines"],
   ["redis://***@db.example", "ann:12ab/cd"],
   ["redis://***@db.example", "ann:123456"],
+  ["sqlserver://db;password=***", "ab:1/c@d"],
   ["postgres://***@db.example:5432/shop", "ann:9/yQkdAx/b/2n3n20ir4"],
   ["postgres://***@db.example:5432/shop", "ann:4+y4g8V/l/EFcZcJVTMscH8="],
 ])("a stored error has all of each secret redacted if %j contains %j", (form, secret) => {

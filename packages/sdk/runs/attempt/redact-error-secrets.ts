@@ -11,8 +11,6 @@ const SECRET_PATTERNS = [
   // URL credentials. A password may contain an unescaped slash. But a number between the colon and a slash is read as a
   // port, so `https://host:8080/@name` isn't redacted.
   /(:\/\/)(?:[^\s/?":[]*:(?!\d+\b|\s)(?:(?!:\/\/)[^@\n])*(?=@)(?:(?!:\/\/)\S)*|[^\s/?"]*)(?=@)/g,
-  // Outside HTTP, paths rarely contain an @, so that number is more likely the start of a base64 password.
-  /((?<!https?):\/\/)[^\s/?":[]*:\d[\w+/=-]*(?=@)/g,
   // Telegram, Discord, and Slack put tokens in the path.
   /(\/bot\d+:|\/api\/webhooks\/\d+\/|hooks\.slack\.com(?:\/\w+){1,4}\/)[\w-]+/g,
   // A URL or form parameter, an environment variable, or part of a connection string.
@@ -25,6 +23,9 @@ const SECRET_PATTERNS = [
   // A labeled value. It must contain a digit, so that a plain word after "Invalid token: " is kept.
   /((?:password|secret|token|api_?key): )(?=[\w+/.=-]{0,64}\d)[\w+/.=-]{6,}/gi,
   /(\bcookie\W{1,6})[\w.-]{1,64}=[^\s"']*(?: [\w.-]{1,64}=[^\s"']*)*/gi,
+  // A base64 password that starts like a port. Outside HTTP, paths rarely contain an @. This could remove a label, so it
+  // runs after the patterns that need one.
+  /((?<!https?):\/\/)[^\s/?":[]*:\d[\w+/=-]*(?=@)/g,
   // Drizzle appends the failed query's parameters to its message.
   /(Failed query: (?:(?!Failed query: ).)*?\nparams: ).*/s,
 ];
