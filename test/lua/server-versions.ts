@@ -1,5 +1,4 @@
-import { spawn } from "node:child_process";
-import { once } from "node:events";
+import { spawnSync } from "node:child_process";
 import { globSync } from "node:fs";
 import { delimiter } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -45,25 +44,22 @@ const installedServers = Object.entries(SERVERS).map(([name, server]) => ({
   name,
   folder: installFromConda(server, serverInstallDir()),
 }));
-// The tests mostly wait for leases and timeouts, so test the servers concurrently.
-const results = await Promise.all(installedServers.map(({ name, folder }) => runTestsOnServer(name, folder)));
+// One run already keeps two cores busy. Concurrent runs would stall each other long enough for short leases to expire.
+const results = installedServers.map(({ name, folder }) => runTestsOnServer(name, folder));
 const failureCount = results.filter((passed) => !passed).length;
 console.log(`\n${results.length - failureCount} servers passed, ${failureCount} failed`);
 process.exitCode = failureCount === 0 ? 0 : 1;
 
-/** Runs the tests against the server in `folder` and prints the buffered output. */
-async function runTestsOnServer(name: string, folder: string): Promise<boolean> {
+/** Returns whether the tests pass against the server in `folder`. */
+function runTestsOnServer(name: string, folder: string): boolean {
+  console.log(`\n${name}`);
   // Tests look for `redis-server` on the PATH.
   const PATH = `${folder}${delimiter}${process.env.PATH}`;
   const args = ["vitest", "run", "--project=timed", "-t", "\\[redis-server\\]", ...TESTS];
-  const child = spawn("npx", args, {
+  const { status } = spawnSync("npx", args, {
     cwd: ROOT,
-    stdio: ["ignore", "pipe", "pipe"],
+    stdio: "inherit",
     env: { ...process.env, PATH, HOLDFAST_REDIS_SERVER: "", HOLDFAST_REAL_TIME: "1" },
   });
-  const output: Buffer[] = [];
-  for (const stream of [child.stdout, child.stderr]) stream.on("data", (data) => output.push(data));
-  const [status] = await once(child, "close");
-  console.log(`\n${name}\n${Buffer.concat(output)}`);
   return status === 0;
 }

@@ -3,6 +3,7 @@ import { describe, expect, it, vi } from "vitest";
 import { createLocks, quorumStore, restStore } from "../../../../packages/sdk/core/index.ts";
 import { createMutexes } from "../../../../packages/sdk/core/mutex/index.ts";
 import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
+import { STALL_MS } from "../../../support/timing-tolerance.ts";
 
 const increment = (value: string | null) => String(Number(value) + 1);
 
@@ -76,18 +77,22 @@ onEveryEngine("update", (fixture) => {
       expect([named, await redis("GET", key)]).toEqual([lock, lock]);
     });
 
-    it.each([30_000, 1000])("loses none of 20 concurrent changes, with leases of %i ms", async (ttlMs) => {
-      const key = fixture.name();
-      const changes = Array.from({ length: 20 }, () =>
-        fixture.client().locks.update(key, increment, { ttlMs }),
-      );
-      expect(new Set(await Promise.all(changes)).size).toBe(20);
-      expect(await redis("GET", key)).toBe("20");
-    });
+    it.each([30_000, 1000 + STALL_MS])(
+      "loses none of 20 concurrent changes, with leases of %i ms",
+      async (ttlMs) => {
+        const key = fixture.name();
+        const changes = Array.from({ length: 20 }, () =>
+          fixture.client().locks.update(key, increment, { ttlMs }),
+        );
+        expect(new Set(await Promise.all(changes)).size).toBe(20);
+        expect(await redis("GET", key)).toBe("20");
+      },
+    );
 
     it("renews the lease while the function runs", async () => {
-      const slow = () => sleep(1500, "done");
-      expect(await fixture.client().locks.update(fixture.name(), slow, { ttlMs: 900 })).toBe("done");
+      const ttlMs = 900 + STALL_MS;
+      const slow = () => sleep(ttlMs + 600, "done");
+      expect(await fixture.client().locks.update(fixture.name(), slow, { ttlMs })).toBe("done");
     });
   });
 
