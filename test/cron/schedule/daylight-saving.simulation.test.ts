@@ -41,12 +41,14 @@ const fields: fc.Arbitrary<Fields> = fc.record({
     { arbitrary: some(6), weight: 1 },
   ),
 });
+const WEEKLY: Fields = { minutes: [0], hours: fixed([0]), weekdays: [1] };
 const expression = ({ minutes, hours, weekdays }: Fields) => `${minutes} ${hours.text} * * ${weekdays}`;
 
 describe.each(CHANGES)("a schedule in %s around the clock change on %s", (timeZone, date) => {
   const day = Date.parse(`${date}T00:00:00Z`);
   const [from, to] = [day - 2 * DAY_MS, day + 3 * DAY_MS];
-  const wall = wallMinutes(timeZone, from - DAY_MS, to + 8 * DAY_MS);
+  // Even a weekly schedule must have four times, because the tests look up the time after each of the first three.
+  const wall = wallMinutes(timeZone, from - DAY_MS, from + 28 * DAY_MS);
   const moment = fc.integer({ min: from, max: to });
 
   it("returns the same next and previous run times as a brute-force search of every minute", () => {
@@ -60,7 +62,7 @@ describe.each(CHANGES)("a schedule in %s around the clock change on %s", (timeZo
           expect(schedule.after(ms)).toBe(due.find((at) => at > ms));
         }
       }),
-      { numRuns: 30 },
+      { numRuns: 31, examples: [[WEEKLY, [to]]] },
     );
   });
 
@@ -82,7 +84,7 @@ describe.each(CHANGES)("a schedule in %s around the clock change on %s", (timeZo
         const delivered = at + wrong * skew + late * ((next - at) / 4);
         expect(deriveScheduledTime(schedule, Math.ceil(delivered), skewMs)).toBe(at);
       }),
-      { numRuns: 30 },
+      { numRuns: 31, examples: [[WEEKLY, { skewMs: 171_553, wrong: -1, late: 0, which: 999 }]] },
     );
   });
 });
@@ -120,15 +122,17 @@ function wallMinutes(timeZone: string, from: number, to: number): WallMinute[] {
     minute: "2-digit",
   });
   const minutes: WallMinute[] = [];
-  for (let at = from; at < to; at += MINUTE_MS) {
+  // Formatting is slow, and clocks in these zones change only on the hour or half hour.
+  for (let at = from; at < to; at += 30 * MINUTE_MS) {
     const parts = Object.fromEntries(format.formatToParts(at).map(({ type, value }) => [type, value]));
-    minutes.push({
-      at,
-      date: `${parts.year}-${parts.month}-${parts.day}`,
-      weekday: WEEKDAYS.indexOf(parts.weekday ?? ""),
-      hour: Number(parts.hour),
-      minute: Number(parts.minute),
-    });
+    for (let i = 0; i < 30; i++)
+      minutes.push({
+        at: at + i * MINUTE_MS,
+        date: `${parts.year}-${parts.month}-${parts.day}`,
+        weekday: WEEKDAYS.indexOf(parts.weekday ?? ""),
+        hour: Number(parts.hour),
+        minute: Number(parts.minute) + i,
+      });
   }
   return minutes;
 }
@@ -151,11 +155,12 @@ function dueTimes({ minutes, hours, weekdays }: Fields, wall: readonly WallMinut
   if (hours.follows) return wall.filter(matches).map(({ at }) => at);
   const shown = new Set<string>();
   return wall
-    .filter((now, i) => {
+    .filter((now, i) => matches(now) || skippedBefore(now, wall[i - 1]).some(matches))
+    .filter((now) => {
       const time = `${now.date} ${now.hour}:${now.minute}`;
       if (shown.has(time)) return false;
       shown.add(time);
-      return matches(now) || skippedBefore(now, wall[i - 1]).some(matches);
+      return true;
     })
     .map(({ at }) => at);
 }
@@ -166,7 +171,8 @@ function skippedBefore(now: WallMinute, before: WallMinute | undefined) {
   if (!before) return [];
   const midnight = before.date === now.date ? 0 : 24 * 60;
   const skipped = ofDay(now) + midnight - ofDay(before) - 1;
-  return Array.from({ length: Math.max(skipped, 0) }, (_, i) => {
+  if (skipped <= 0) return [];
+  return Array.from({ length: skipped }, (_, i) => {
     const minuteOfDay = (ofDay(before) + 1 + i) % (24 * 60);
     const weekday = ofDay(before) + 1 + i < 24 * 60 ? before.weekday : now.weekday;
     return { hour: Math.floor(minuteOfDay / 60), minute: minuteOfDay % 60, weekday };
