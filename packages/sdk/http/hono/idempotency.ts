@@ -2,7 +2,6 @@ import type { Context, Env, MiddlewareHandler, Next } from "hono";
 import type { StatusCode } from "hono/utils/http-status";
 import type { OnceCall } from "../../once/options.ts";
 import { withResolvers } from "../../runs/promise-with-resolvers.ts";
-import { getKeyClaim } from "../idempotency-key-claim.ts";
 import type { RequestHandlingOptions } from "../idempotency-options.ts";
 import { type IdempotentRun, setRequestRun } from "../idempotent-handler-context.ts";
 import { classifyInnerRequest, recordResponseOrigin } from "../nested-wrappers.ts";
@@ -96,11 +95,11 @@ async function handleRequest<E extends Env>(
     enclosingRun: typedContext.get("idempotency"),
     readBody: (limits) => readBody(c, limits),
     hasResponded: () => c.finalized && !hadResponse,
-    start(run, rules) {
+    start(run, rules, keyClaim) {
       typedContext.set("idempotency", run);
       setRequestRun(c.req.raw, run);
       const inheritedHeaders = readHeaders(c);
-      handlerTracker = trackHandler(c, next, () => getKeyClaim(run)?.keyState === "used");
+      handlerTracker = trackHandler(c, next, () => keyClaim.keyState === "used");
       const [readyToSend, responseStored] = [withResolvers(), withResolvers()];
       const earlySendControl = { allow: readyToSend.resolve, stored: responseStored.promise };
       const verdict = handlerTracker.ended.then(async (handlerOutcome) => {
