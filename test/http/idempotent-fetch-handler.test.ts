@@ -5,6 +5,7 @@ import { faultyFetch } from "../../packages/dev/testing/index.ts";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency } from "../../packages/sdk/http/hono/index.ts";
 import { type IdempotentOptions, idempotent, idempotentRun } from "../../packages/sdk/http/index.ts";
+import { createOnce } from "../../packages/sdk/once/index.ts";
 import { gate } from "../support/event-order.ts";
 import { disconnect, onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { headersForAnn, summarizeError } from "./payment-app.ts";
@@ -137,6 +138,25 @@ onEveryEngine("idempotent() for fetch handlers", (fixture) => {
     expect(await summarizeError(await handle(request()))).toBe("504 timeout");
     open();
     expect([await (await handle(request())).text(), runs.mock.calls.length]).toEqual(["paid", 1]);
+  });
+
+  it("keeps a Worker alive through ctx.waitUntil until a timed-out handler's response is stored", async () => {
+    const { opened, open } = gate();
+    const store = restStore({ url: fixture.gateway.url, token: TOKEN });
+    // This client doesn't know the Worker's context, so only the wrapper can call waitUntil.
+    const once = createOnce({ store });
+    const handle = idempotent(
+      (_request: Request, _env: object, _context: object) => opened.then(() => new Response("paid")),
+      { once: () => once, timeoutMs: 50 },
+    );
+    const pendingWork: Promise<unknown>[] = [];
+    const context = { waitUntil: (work: Promise<unknown>) => void pendingWork.push(work) };
+    const request = requests();
+    expect((await handle(request(), {}, context)).status).toBe(504);
+    expect(pendingWork).not.toEqual([]);
+    open();
+    await Promise.all(pendingWork);
+    expect(await (await handle(request(), {}, context)).text()).toBe("paid");
   });
 
   it("returns a slowly written response before its body ends, and replays it once it's complete", async () => {

@@ -132,12 +132,16 @@ onRealEngine("the locks guide's graceful shutdown example, run as a real process
 
       const booked = { status: 201, body: { parcel: `parcel-${order}` } };
       expect(await first).toEqual(caller === "waits" ? booked : "no answer");
-      expect(await (await startServer(provider.url, tokenKey, cartKey, "0")).ship(order)).toEqual(booked);
+      const nextServer = await startServer(provider.url, tokenKey, cartKey, "0");
+      expect(await nextServer.ship(order)).toEqual(booked);
       expect(provider.state.booked).toEqual([order]);
+      await nextServer.stop();
     },
   );
 
-  it("completes each order exactly once and releases the token and cart locks on a randomly timed SIGTERM", async () => {
+  it("completes each order exactly once and leaves no lock held after a randomly timed SIGTERM", async () => {
+    // If an earlier test failed, its server was killed while holding locks.
+    await f.gateway.command("FLUSHALL");
     const provider = await startProvider();
     const [tokenKey, cartKey] = [f.name(), f.name()];
     await f.gateway.command("MSET", tokenKey, "0", cartKey, CART);
@@ -159,8 +163,8 @@ onRealEngine("the locks guide's graceful shutdown example, run as a real process
         String(provider.state.token),
         CART,
       ]);
-      for (const name of [tokenKey, cartKey])
-        expect(await f.client().locks.inspect(name), moment).toMatchObject({ held: false });
+      const { locks, cursor } = await f.client().locks.list({ limit: 1000 });
+      expect([locks.filter(({ held }) => held), cursor], moment).toEqual([[], undefined]);
 
       server = await start();
       expect(await Promise.all(orders.map((order) => server.ship(order))), moment).toEqual(

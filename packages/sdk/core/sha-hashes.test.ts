@@ -1,4 +1,4 @@
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { sameDigest, sha256 } from "./sha-hashes.ts";
 
 /** SHA-256 of "abc". */
@@ -10,4 +10,13 @@ it("sameDigest returns false if digests differ in any one character, in order, o
   const changed = [...DIGEST].map((_, i) => `${DIGEST.slice(0, i)}x${DIGEST.slice(i + 1)}`);
   for (const other of [...changed, `ab${DIGEST.slice(2)}`, DIGEST.slice(0, -1), ""])
     expect([sameDigest(DIGEST, other), sameDigest(other, DIGEST)], other).toEqual([false, false]);
+});
+
+// Timing is too noisy to assert on, so this counts the characters that are read.
+it("sameDigest reads both digests in full, even if their first characters differ", () => {
+  const charCodeAt = vi.spyOn(String.prototype, "charCodeAt");
+  sameDigest(DIGEST, `x${DIGEST.slice(1)}`);
+  const readCount = charCodeAt.mock.calls.length;
+  charCodeAt.mockRestore();
+  expect(readCount).toBe(2 * DIGEST.length);
 });
