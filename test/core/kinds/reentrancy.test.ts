@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { type Lease, LockLostError } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
@@ -126,5 +127,24 @@ onEveryEngine("reentrant locking with the within option", (fixture) => {
     await outer.extend().catch(() => {});
     expect(inner.signal.aborted).toBe(true);
     expect(await inner.release()).toBe("lost");
+  });
+
+  it("rejects another client's lease if it's released while the database is confirming it", async () => {
+    const outer = await fixture.client().locks.acquire(fixture.name());
+    const { locks, network } = await fixture.warmClient();
+    network.fail({ action: "delay-reply", delayMs: 200 });
+    const nested = locks.acquire(outer.name, { within: outer });
+    await sleep(100);
+    await outer.release();
+    await expect(nested).rejects.toThrow("was released");
+  });
+
+  it("aborts a nested lease's signal if the outer lease is lost", async () => {
+    const { locks } = fixture.client();
+    const outer = await locks.acquire(fixture.name(), { ttlMs: 1000 });
+    const nested = await locks.acquire(outer.name, { within: outer });
+    const { signal } = nested;
+    await sleep(1000);
+    expect([signal.aborted, nested.remainingMs(), await nested.release()]).toEqual([true, 0, "expired"]);
   });
 });

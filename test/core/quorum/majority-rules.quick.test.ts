@@ -1,49 +1,17 @@
-import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
-import { type FetchFault, faultyFetch } from "../../../packages/dev/testing/index.ts";
-import { voteScript, writeBackScript } from "../../../packages/sdk/core/commands/scripts.generated.ts";
-import { createLocks, foundQuorum, quorumStore, restStore } from "../../../packages/sdk/core/index.ts";
+import { expect, it } from "vitest";
+import { survey } from "../../../packages/sdk/core/commands/index.ts";
+import { writeBackScript } from "../../../packages/sdk/core/commands/scripts.generated.ts";
 import { runsScript } from "../../cron/client-helpers.ts";
-import { TOKEN } from "../../support/fixture.ts";
-import { type LockGateway, startVirtualGateway } from "../../support/virtual-time/socketless-gateway.ts";
 import { ALWAYS, sleep } from "../fail-open/outage-and-outcome-helpers.ts";
+import { DOWN, MAX_TTL_MS, UNAVAILABLE, useVirtualQuorum } from "./support/virtual-quorum.ts";
 
-const DOWN: FetchFault = { action: "drop-request", ...ALWAYS };
-const UNAVAILABLE = { code: "unavailable" };
-const MAX_TTL_MS = 60_000;
-
-const nodes: LockGateway[] = [];
-beforeAll(async () => {
-  for (let i = 0; i < 4; i++) nodes.push(await startVirtualGateway(TOKEN));
-});
-beforeEach(async () => {
-  // Let the previous test's background requests end.
-  await sleep(2 * MAX_TTL_MS);
-  for (const node of nodes) await node.command("FLUSHALL");
-  await foundQuorum(connect({}, 4).stores);
-});
-afterAll(() => Promise.all(nodes.map((node) => node.close())));
-
-function connect(faultByNode: Record<number, FetchFault> = {}, nodeCount = 3) {
-  const stores = nodes.slice(0, nodeCount).map(({ url }, i) => {
-    const network = faultyFetch();
-    if (faultByNode[i]) network.fail(faultByNode[i]);
-    return restStore({ url, token: TOKEN, fetch: network.fetch });
-  });
-  return { stores, locks: createLocks({ store: quorumStore(stores) }) };
-}
-
-const singleNode = (i: number) =>
-  createLocks({ store: restStore({ url: nodes[i]?.url ?? "", token: TOKEN }) });
-
-/** Makes a node issue tokens as if its clock were an hour ahead. */
-async function issueFutureTokens(i: number): Promise<void> {
-  const fence = (Date.now() + 3_600_000) * 1000;
-  await nodes[i]?.command("SET", "holdfast:member", `voting ahead 0 ${fence} ${fence} ${MAX_TTL_MS} -`);
-}
+const { connect, singleNode, issueFutureTokens } = useVirtualQuorum();
 
 it("a quorum of four grants a lock with three votes, but not with two", async () => {
-  await expect(connect({ 0: DOWN, 1: DOWN }, 4).locks.tryAcquire("a")).rejects.toMatchObject(UNAVAILABLE);
-  expect(await connect({ 0: DOWN }, 4).locks.tryAcquire("b")).not.toBeNull();
+  await expect(connect({ 0: DOWN, 1: DOWN }, { nodeCount: 4 }).locks.tryAcquire("a")).rejects.toMatchObject(
+    UNAVAILABLE,
+  );
+  expect(await connect({ 0: DOWN }, { nodeCount: 4 }).locks.tryAcquire("b")).not.toBeNull();
 });
 
 it("a quorum doesn't grant a lock if its fencing token can't be written back to a majority", async () => {
@@ -97,34 +65,51 @@ it("forceRelease() rejects unless it reaches a majority", async () => {
   expect(await connect({ 2: DOWN }).locks.forceRelease("a")).toBe(true);
 });
 
-it("forceRelease() on a quorum ends a lease only if it has the given fencing token", async () => {
-  const { locks } = connect();
-  const first = await locks.acquire("a");
-  await first.release();
-  const { fence } = await locks.acquire("a");
-  expect(await locks.forceRelease("a", { fence: first.fence })).toBe(false);
-  expect(await locks.forceRelease("a", { fence })).toBe(true);
+it("release() rejects unless it reaches a majority", async () => {
+  const lease = await connect().locks.acquire("a");
+  await expect(connect({ 1: DOWN, 2: DOWN }).locks.adopt(lease.toJSON()).release()).rejects.toMatchObject(
+    UNAVAILABLE,
+  );
+  expect(await connect({ 0: DOWN }).locks.adopt(lease.toJSON()).release()).toBe("released");
 });
 
-it("a node that lost its data votes again only after learning the highest token from an intact majority", async () => {
+it("extend() rejects unless a majority confirms every one of the lease's locks", async () => {
+  const lease = await connect().locks.acquireAll(["a", "b"]);
+  await singleNode(0).forceRelease("b");
+  const adopted = connect({ 2: DOWN }).locks.adopt(lease.toJSON());
+  await expect(adopted.extend()).rejects.toMatchObject(UNAVAILABLE);
+  expect(adopted.remainingMs()).toBe(0);
+  // An undecided result must not withdraw the votes that the holder still relies on.
+  await sleep(1000);
+  expect(await lease.extend()).toBeGreaterThan(29_000);
+});
+
+it("inspect() and survey() report a lock as held only if its voters and the unreachable nodes form a majority", async () => {
+  await connect({ 2: DOWN }).locks.acquire("a");
+  await singleNode(0).acquire("b");
+  const readUsage = async ({ locks, store }: ReturnType<typeof connect>, name: string) => [
+    (await locks.inspect(name)).used,
+    (await survey(store, "holdfast", { prefix: name })).locks[0]?.used,
+  ];
+  expect(await readUsage(connect({ 1: DOWN }), "a")).toEqual([1, 1]);
+  expect(await readUsage(connect(), "b")).toEqual([0, 0]);
+  await expect(connect({ 0: DOWN, 1: DOWN }).locks.inspect("a")).rejects.toMatchObject(UNAVAILABLE);
+});
+
+it("a retry with the same attemptId gets the lease's fencing token, even if a late voter has a higher one", async () => {
+  await issueFutureTokens(2);
+  const slow = { action: "delay-reply", delayMs: 300, ...ALWAYS } as const;
+  const options = { attemptId: "order-42" };
+  const { fence } = await connect({ 2: slow }).locks.acquire("a", options);
+  await sleep(1000);
+  expect((await connect({ 0: slow }).locks.acquire("a", options)).fence).toBe(fence);
+  expect((await connect({ 0: DOWN }).locks.inspect("a")).holders).toMatchObject([{ fence }]);
+});
+
+it("acquireAll() writes its fencing token back to a node even if only one of the locks has a lower token there", async () => {
   await issueFutureTokens(0);
-  const first = await connect({ 2: DOWN }).locks.acquire("a");
-  await first.release();
-  await nodes[1]?.command("FLUSHALL");
-  // Only node 0 still knows the first token. One call starts the recovery, and the other comes after it.
-  for (const name of ["b", "c"]) {
-    await expect(connect({ 0: DOWN }).locks.tryAcquire(name)).rejects.toMatchObject(UNAVAILABLE);
-    await sleep(MAX_TTL_MS + 1000);
-  }
-  const second = await connect({ 0: { ...DOWN, when: runsScript(voteScript) } }).locks.acquire("a");
-  expect(second.fence).toBeGreaterThan(first.fence);
-});
-
-it("foundQuorum rejects if a node responds at first but can't be admitted", async () => {
-  // Only the admission has an empty argument: the epoch.
-  const when: FetchFault["when"] = (commands) => commands.flat().includes("");
-  await expect(
-    foundQuorum(connect({ 2: { ...DOWN, when } }).stores, { namespace: "new" }),
-  ).rejects.toMatchObject(UNAVAILABLE);
-  await foundQuorum(connect().stores, { namespace: "new" });
+  const { locks } = connect({ 2: DOWN });
+  await (await locks.acquire("a")).release();
+  const { fence } = await locks.acquireAll(["a", "b"]);
+  for (const name of ["a", "b"]) expect((await singleNode(1).inspect(name)).lastFence).toBe(fence);
 });

@@ -82,6 +82,38 @@ it("a quorum computes remainingMs only from the nodes that stored the lease's fe
   expect(await take(nodes)).toMatchObject({ status: "granted", remainingMs: 900 });
 });
 
+it.each([
+  [7, "granted"],
+  [8, "unavailable"],
+])(
+  "a late vote counts only if its token doesn't exceed the lease's token of 7 (token %i: %s)",
+  async (fence, result) => {
+    const clock = manualClock();
+    const slow = late();
+    const lateVoter: Scripted = { vote: (owner) => slow.answer().then(() => yes("c", fence)(owner)) };
+    const taking = take([{ vote: yes("a", 3), raise: () => 0 }, { vote: yes("b", 7) }, lateVoter], { clock });
+    await settled(clock);
+    slow.send(null);
+    expect(
+      await taking.then(
+        ({ status }) => status,
+        ({ code }) => code,
+      ),
+    ).toBe(result);
+  },
+);
+
+it("votes for different tries of one attempt don't add up to a majority", async () => {
+  const earlierTry = (epoch: string): Scripted => ({ vote: () => yes(epoch, 1)("owner.earlier") });
+  expect(await take([earlierTry("a"), { vote: yes("b", 1) }, { vote: no("c") }])).toMatchObject({
+    status: "held",
+  });
+  expect(await take([earlierTry("a"), earlierTry("b"), { vote: no("c") }])).toMatchObject({
+    status: "granted",
+    owner: "owner.earlier",
+  });
+});
+
 it("acquireAll on a quorum gives all locks the same fencing token and writes it to every node", async () => {
   const raised: (readonly string[])[] = [];
   const nodes = ["a", "b", "c"].map(

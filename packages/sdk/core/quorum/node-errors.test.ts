@@ -15,3 +15,14 @@ it.each([
     await expect(locks.tryAcquire("x")).rejects.toMatchObject({ code: "refused", reason, lock: "x" });
   },
 );
+
+it("a quorum store's error leaves out the message of a custom store's error, which may contain a secret", async () => {
+  const unreachable = ["a", "b"].map((host) =>
+    restStore({ url: `https://${host}.test`, token: "t", fetch: () => new Promise(() => {}) }),
+  );
+  const custom = { run: () => Promise.reject(new Error("can't reach redis://ann:hunter2@db")) };
+  const locks = createLocks({ store: quorumStore([custom, ...unreachable], { nodeTimeoutMs: 10 }) });
+  const { message } = await locks.inspect("x").catch((error) => error);
+  expect(message).toContain("node-1");
+  expect(message).not.toContain("hunter2");
+});
