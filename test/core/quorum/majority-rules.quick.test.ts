@@ -1,7 +1,8 @@
 import { expect, it } from "vitest";
 import { survey } from "../../../packages/sdk/core/commands/index.ts";
-import { writeBackScript } from "../../../packages/sdk/core/commands/scripts.generated.ts";
+import { voteScript, writeBackScript } from "../../../packages/sdk/core/commands/scripts.generated.ts";
 import { runsScript } from "../../cron/client-helpers.ts";
+import { listPages } from "../../support/read-all-lock-pages.ts";
 import { ALWAYS, sleep } from "../fail-open/outage-and-outcome-helpers.ts";
 import { DOWN, MAX_TTL_MS, UNAVAILABLE, useVirtualQuorum } from "./support/virtual-quorum.ts";
 
@@ -106,10 +107,25 @@ it("a retry with the same attemptId gets the lease's fencing token, even if a la
   expect((await connect({ 0: DOWN }).locks.inspect("a")).holders).toMatchObject([{ fence }]);
 });
 
-it("acquireAll() writes its fencing token back to a node even if only one of the locks has a lower token there", async () => {
-  await issueFutureTokens(0);
-  const { locks } = connect({ 2: DOWN });
-  await (await locks.acquire("a")).release();
-  const { fence } = await locks.acquireAll(["a", "b"]);
-  for (const name of ["a", "b"]) expect((await singleNode(1).inspect(name)).lastFence).toBe(fence);
+it("a delayed vote request doesn't take the lock on its node after the lease was released", async () => {
+  const { locks } = connect({
+    2: { action: "delay-request", delayMs: 200, when: runsScript(voteScript), ...ALWAYS },
+  });
+  await (await locks.acquire("released")).release();
+  await locks.acquire("kept");
+  await sleep(1000);
+  expect(await singleNode(2).inspect("released")).toMatchObject({ held: false });
+  expect(await singleNode(2).inspect("kept")).toMatchObject({ held: true });
+});
+
+it("list() returns each lock once, whichever majority holds it and however small the pages are", async () => {
+  const names = ["a", "b", "c", "d", "e", "f"];
+  for (const [i, name] of names.entries()) await connect({ [i % 3]: DOWN }).locks.acquire(name);
+  for (const { locks } of [connect(), connect({ 0: DOWN })])
+    expect(
+      (await listPages(locks, { limit: 1 }))
+        .flat()
+        .map(({ name }) => name)
+        .sort(),
+    ).toEqual(names);
 });
