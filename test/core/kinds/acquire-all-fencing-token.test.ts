@@ -29,4 +29,11 @@ onEveryEngine("P2 the fencing token of an acquireAll lease", (f) => {
     expect(await f.client().locks.forceRelease(a, { fence: both.fence })).toBe(true);
     expect((await f.client().locks.acquire(a)).fence).toBeGreaterThan(both.fence);
   });
+
+  it("is the highest of its locks' tokens, if an adopted lease has a different token for each lock", async () => {
+    const { locks } = f.client();
+    const json = (await locks.acquireAll([f.name(), f.name(), f.name()])).toJSON();
+    const adopted = locks.adopt({ ...json, fences: [json.fence - 1, json.fence, json.fence - 2] });
+    expect([adopted.fence, adopted.toJSON().fence]).toEqual([json.fence, json.fence]);
+  });
 });

@@ -119,15 +119,16 @@ describe.each([
 });
 
 it.each([
-  ["many", 60, 10],
-  ["long", 25, 500],
+  ["many", 2, 60, 10],
+  ["long", 2, 25, 500],
+  ["long", 1, 25, 501],
 ])(
-  "P1 extend() times a lease from its earliest request if %s names need more than one",
-  async (_, count, nameLength) => {
+  "P1 extend() times a lease from its earliest request if %s names need two requests and request %i is delayed",
+  async (_, delayedRequest, count, nameLength) => {
     const [store] = connectToNodes() as [Store];
     let extendCount = 0;
     const run: Store["run"] = async (script, ...rest) => {
-      if (script.name === "extend" && ++extendCount > 1) await sleep(2000);
+      if (script.name === "extend" && ++extendCount === delayedRequest) await sleep(2000);
       return store.run(script, ...rest);
     };
     const names = Array.from({ length: count }, (_, i) => `part-${i}`.padEnd(nameLength, "x"));

@@ -74,6 +74,39 @@ onEveryEngine("P1 lease objects stay consistent with the lock's read/write mode"
     expect([inner.mode, inner.fence]).toEqual(["shared", outer.fence]);
   });
 
+  it("a late reply to an extension's mode check doesn't undo a downgrade", async () => {
+    const { locks, network } = fixture.client();
+    const lock = locks.readWrite(fixture.name());
+    const lease = locks.adopt((await lock.write.acquire()).toJSON());
+    await lease.extend();
+    network.fail({ action: "delay-reply", delayMs: 600 });
+    const extending = lease.extend();
+    await sleep(200);
+    await Promise.all([lock.downgrade(lease), extending]);
+    expect(lease.mode).toBe("shared");
+  });
+
+  it.each([
+    ["write", "downgrade", "upgrade", "exclusive"],
+    ["read", "upgrade", "downgrade", "shared"],
+  ] as const)(
+    "a %s lease counts as a read lease if %s() gets no reply, and %s() still works",
+    async (side, unanswered, next, mode) => {
+      const { locks, network } = fixture.client();
+      const lock = locks.readWrite(fixture.name());
+      const lease = await lock[side].acquire();
+      // The store applies the conversion, but the reply is lost and the retry is rejected.
+      network.fail({ action: "drop-reply" });
+      const firstRequest = network.requests.length;
+      network.fail({ action: "status", status: 401, when: (_, index) => index > firstRequest });
+      await expect(lock[unanswered](lease)).rejects.toMatchObject({ code: "unauthorized" });
+      expect(lease.mode).toBe("shared");
+      await lock[next](lease);
+      expect((await readState(fixture, lease.name)).holders).toMatchObject([{ mode, fence: lease.fence }]);
+      expect(lease.mode).toBe(mode);
+    },
+  );
+
   it("a late reply to an upgrade does not undo the downgrade that was called after it", async () => {
     const { locks, network } = fixture.client();
     const lock = locks.readWrite(fixture.name());

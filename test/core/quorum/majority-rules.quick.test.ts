@@ -98,13 +98,13 @@ it("inspect() and survey() report a lock as held only if its voters and the unre
 });
 
 it("a retry with the same attemptId gets the lease's fencing token, even if a late voter has a higher one", async () => {
-  await issueFutureTokens(2);
+  await issueFutureTokens(0);
   const slow = { action: "delay-reply", delayMs: 300, ...ALWAYS } as const;
   const options = { attemptId: "order-42" };
-  const { fence } = await connect({ 2: slow }).locks.acquire("a", options);
+  const { fence } = await connect({ 0: slow }).locks.acquire("a", options);
   await sleep(1000);
-  expect((await connect({ 0: slow }).locks.acquire("a", options)).fence).toBe(fence);
-  expect((await connect({ 0: DOWN }).locks.inspect("a")).holders).toMatchObject([{ fence }]);
+  expect((await connect({ 1: slow }).locks.acquire("a", options)).fence).toBe(fence);
+  expect((await connect({ 1: DOWN }).locks.inspect("a")).holders).toMatchObject([{ fence }]);
 });
 
 it("a delayed vote request doesn't take the lock on its node after the lease was released", async () => {

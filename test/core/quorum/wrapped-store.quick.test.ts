@@ -1,17 +1,19 @@
 import { describe, expect, it } from "vitest";
+import type { FetchFault } from "../../../packages/dev/testing/index.ts";
 import { createLocks, type Store } from "../../../packages/sdk/core/index.ts";
 import { sleep } from "../fail-open/outage-and-outcome-helpers.ts";
-import { MAX_TTL_MS, useVirtualQuorum } from "./support/virtual-quorum.ts";
+import { DOWN, MAX_TTL_MS, useVirtualQuorum } from "./support/virtual-quorum.ts";
 
 // A wrapper that has only `run` hides the quorum's commands, so every argument and reply is translated separately.
 
-const { connect } = useVirtualQuorum();
+const { connect, singleNode } = useVirtualQuorum();
 
 describe.each<[string, (store: Store) => Store]>([
   ["a quorum store", (store) => store],
   ["a quorum store behind a wrapper that has only run()", ({ run }) => ({ run })],
 ])("%s", (_, wrap) => {
-  const client = () => createLocks({ store: wrap(connect().store) });
+  const client = (faultByNode?: Record<number, FetchFault>) =>
+    createLocks({ store: wrap(connect(faultByNode).store) });
 
   it("holds every lock for its TTL and lock delay", async () => {
     const options = { ttlMs: 5000, lockDelayMs: 3000 };
@@ -53,6 +55,22 @@ describe.each<[string, (store: Store) => Store]>([
     ]) {
       await (await acquire()).release();
       await expect(acquire()).rejects.toMatchObject({ code: "attempt-ended" });
+    }
+  });
+
+  it("withdraws a vote whose reply never arrived, whether the lock was busy or the call was aborted", async () => {
+    const noReply: FetchFault = { action: "hang", afterExecuting: true };
+    await client({ 2: DOWN }).acquire("a");
+    expect(await client({ 2: noReply }).tryAcquire("a")).toBeNull();
+    const controller = new AbortController();
+    setTimeout(() => controller.abort(new Error("enough")), 100);
+    await expect(
+      client({ 1: noReply, 2: noReply }).acquireAll(["b", "c"], { signal: controller.signal }),
+    ).rejects.toThrow("enough");
+    await sleep(3000);
+    for (const name of ["a", "b", "c"]) {
+      const { held, lastFence } = await singleNode(2).inspect(name);
+      expect({ name, held, hadVoted: lastFence > 0 }).toEqual({ name, held: false, hadVoted: true });
     }
   });
 });
