@@ -148,6 +148,20 @@ onEveryEngine("close()", (f) => {
       },
     );
 
+    it.each(Object.entries(RUNS))(
+      "aborts %s before the deadline if the lease expires first",
+      async (_, run) => {
+        const locks = createLocks({ store: store() });
+        const { signal } = await locks.acquire(f.name(), { ttlMs: 2000 });
+        const client = { run: (name: string, work: Work) => run(name, work, signal), close: locks.close };
+        const started = await start(client, f.name(), (attempt) => aborted(attempt.signal));
+        const closed = client.close({ until: after(25_000) });
+        await sleep(2000);
+        expect(started.run.signal.aborted).toBe(true);
+        await Promise.all([closed, started.ended]);
+      },
+    );
+
     it.each(Object.entries(RUNS))("aborts %s before the next leader is elected", async (_, run) => {
       const [locks, election] = [createLocks({ store: store() }), f.name()];
       const leadership = await locks.election(election).campaign();

@@ -1,5 +1,5 @@
 import { Hono } from "hono";
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { type Clock, createLocks, type Lease } from "../../../packages/sdk/core/index.ts";
 import { createCron, createCronOver, createOnce, storeCommands } from "../../../packages/sdk/cron/index.ts";
 import { lockRoute } from "../../../packages/sdk/http/hono/index.ts";
@@ -77,6 +77,17 @@ describe.each(Object.entries(CALLS))(
     });
   },
 );
+
+it("P14 a callback doesn't run if the process was paused past its TTL just after the lock was granted", async () => {
+  const clock = adjustableClock();
+  const locks = createLocks({
+    ...createOptions(clock),
+    onEvent: ({ type }) => type === "acquired" && clock.freeze(2 * TTL_MS),
+  });
+  const work = vi.fn();
+  await expect(locks.request("a", { ttlMs: TTL_MS }, work)).rejects.toMatchObject({ code: "lost" });
+  expect(work).not.toHaveBeenCalled();
+});
 
 it("P14 a job doesn't consume an attempt if its lease expires before its callback starts", async () => {
   const clock = adjustableClock();

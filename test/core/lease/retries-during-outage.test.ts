@@ -100,21 +100,28 @@ onEveryEngine("retries during an outage", (f) => {
     },
   );
 
-  it("a job holds its lock until its result is recorded, and then releases it", async () => {
-    const background: Promise<unknown>[] = [];
-    const { cron, network } = cronClient(f, { waitUntil: (work) => void background.push(work) });
-    const job = f.name();
-    const isHeld = async () => (await f.client().locks.inspect(`cron:${job}`)).held;
-    network.fail({ ...UNAVAILABLE, times: 12, when: isFinishRequest });
-    await cron.run({ job, occurrence: "1" }, () => {});
-    await sleep(1000);
-    expect(await isHeld()).toBe(true);
-    await Promise.all(background);
-    expect(await isHeld()).toBe(false);
-  });
+  it.each([false, true])(
+    "a job holds its lock until its result is recorded, and then releases it (locks option: %s)",
+    async (hasLocksOption) => {
+      const background: Promise<unknown>[] = [];
+      const waitUntil = (work: Promise<unknown>) => void background.push(work);
+      const { cron, network } = cronClient(f, {
+        waitUntil,
+        ...(hasLocksOption && { locks: f.client({ waitUntil }).locks }),
+      });
+      const job = f.name();
+      const isHeld = async () => (await f.client().locks.inspect(`cron:${job}`)).held;
+      network.fail({ ...UNAVAILABLE, times: 12, when: isFinishRequest });
+      await cron.run({ job, occurrence: "1" }, () => {});
+      await sleep(1000);
+      expect(await isHeld()).toBe(true);
+      await Promise.all(background);
+      expect(await isHeld()).toBe(false);
+    },
+  );
 
-  it("a slow reply to the write in update() causes at most one renewal", async () => {
-    const { locks, network } = await f.warmClient({ timeoutMs: 5000 });
+  it("a slow reply to the write in update() causes at most one renewal, which doesn't report a loss", async () => {
+    const { locks, network, events } = await f.warmClient({ timeoutMs: 5000 });
     await locks.update(f.name(), () => "loads the scripts");
     await locks.request(f.name(), (lease) => lease.extend());
     await locks.update(f.name(), async () => {
@@ -124,6 +131,7 @@ onEveryEngine("retries during an outage", (f) => {
       return "late";
     });
     expect(network.requests.length).toBeLessThanOrEqual(2);
+    expect(events.filter(({ type }) => type === "lost")).toEqual([]);
   });
 
   it('request() releases the lock before rethrowing a callback error, even with release: "background"', async () => {

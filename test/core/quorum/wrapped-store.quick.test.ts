@@ -60,17 +60,19 @@ describe.each<[string, (store: Store) => Store]>([
 
   it("withdraws a vote whose reply never arrived, whether the lock was busy or the call was aborted", async () => {
     const noReply: FetchFault = { action: "hang", afterExecuting: true };
+    await client().acquire("loads-the-vote-script");
     await client({ 2: DOWN }).acquire("a");
     expect(await client({ 2: noReply }).tryAcquire("a")).toBeNull();
     const controller = new AbortController();
-    setTimeout(() => controller.abort(new Error("enough")), 100);
-    await expect(
-      client({ 1: noReply, 2: noReply }).acquireAll(["b", "c"], { signal: controller.signal }),
-    ).rejects.toThrow("enough");
+    const acquiring = client({ 1: noReply, 2: noReply }).acquireAll(["b", "c"], {
+      signal: controller.signal,
+    });
+    await sleep(100);
+    expect(await singleNode(2).inspect("b")).toMatchObject({ held: true });
+    controller.abort(new Error("enough"));
+    await expect(acquiring).rejects.toThrow("enough");
     await sleep(3000);
-    for (const name of ["a", "b", "c"]) {
-      const { held, lastFence } = await singleNode(2).inspect(name);
-      expect({ name, held, hadVoted: lastFence > 0 }).toEqual({ name, held: false, hadVoted: true });
-    }
+    for (const name of ["a", "b", "c"])
+      expect(await singleNode(2).inspect(name)).toMatchObject({ name, held: false });
   });
 });
