@@ -18,25 +18,25 @@ type Run = (name: string, work: (lease: Lease) => void) => Promise<unknown>;
 /** The memory store responds to simultaneous requests together. */
 const createOptions = (clock: Clock) => ({ clock, store: memoryStore({ clock }) });
 
-const CALLS: Record<string, (clock: Clock) => Run> = {
-  request(clock) {
-    const locks = createLocks(createOptions(clock));
+const CALLS: Record<string, (options: ReturnType<typeof createOptions>) => Run> = {
+  request(options) {
+    const locks = createLocks(options);
     return (name, work) => locks.request(name, { ttlMs: TTL_MS }, work);
   },
-  update(clock) {
-    const locks = createLocks(createOptions(clock));
+  update(options) {
+    const locks = createLocks(options);
     return (name, work) => locks.update(name, (_, lease) => void work(lease), { ttlMs: TTL_MS });
   },
-  "a job"(clock) {
-    const cron = createCron(createOptions(clock));
+  "a job"(options) {
+    const cron = createCron(options);
     return (job, work) => cron.run({ job, occurrence: "1", ttlMs: TTL_MS }, ({ lease }) => work(lease));
   },
-  once(clock) {
-    const once = createOnce(createOptions(clock));
+  once(options) {
+    const once = createOnce(options);
     return (key, work) => once(key, ({ lease }) => work(lease), { ttlMs: TTL_MS });
   },
-  lockRoute(clock) {
-    const lock = lockRoute((c) => c.req.path, { locks: createLocks(createOptions(clock)), ttlMs: TTL_MS });
+  lockRoute(options) {
+    const lock = lockRoute((c) => c.req.path, { locks: createLocks(options), ttlMs: TTL_MS });
     return async (name, work) => {
       const app = new Hono().get("*", lock, (c) => c.json(work(c.var.lease) ?? null));
       const response = await app.request(`/${name}`);
@@ -50,7 +50,7 @@ describe.each(Object.entries(CALLS))(
   (_, createRun) => {
     function start(blocksMs: number) {
       const clock = adjustableClock();
-      const run = createRun(clock);
+      const run = createRun(createOptions(clock));
       const remainingMs: number[] = [];
       const outcomes = Promise.allSettled(
         NAMES.map((name) =>
@@ -78,16 +78,17 @@ describe.each(Object.entries(CALLS))(
   },
 );
 
-it("P14 a callback doesn't run if the process was paused past its TTL just after the lock was granted", async () => {
-  const clock = adjustableClock();
-  const locks = createLocks({
-    ...createOptions(clock),
-    onEvent: ({ type }) => type === "acquired" && clock.freeze(2 * TTL_MS),
-  });
-  const work = vi.fn();
-  await expect(locks.request("a", { ttlMs: TTL_MS }, work)).rejects.toMatchObject({ code: "lost" });
-  expect(work).not.toHaveBeenCalled();
-});
+it.each(Object.entries(CALLS))(
+  "P14 the callback of %s doesn't run if the process is paused past the TTL just after the grant",
+  async (_, createRun) => {
+    const clock = adjustableClock();
+    const onEvent = ({ type }: { type: string }) => type === "acquired" && clock.freeze(2 * TTL_MS);
+    const options = { ...createOptions(clock), onEvent };
+    const work = vi.fn();
+    await expect(createRun(options)("a", work)).rejects.toMatchObject({ code: "lost" });
+    expect(work).not.toHaveBeenCalled();
+  },
+);
 
 it("P14 a job doesn't consume an attempt if its lease expires before its callback starts", async () => {
   const clock = adjustableClock();

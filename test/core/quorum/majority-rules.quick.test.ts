@@ -1,4 +1,5 @@
 import { expect, it } from "vitest";
+import type { FetchFault } from "../../../packages/dev/testing/index.ts";
 import { survey } from "../../../packages/sdk/core/commands/index.ts";
 import { voteScript, writeBackScript } from "../../../packages/sdk/core/commands/scripts.generated.ts";
 import { runsScript } from "../../cron/client-helpers.ts";
@@ -116,6 +117,20 @@ it("a delayed vote request doesn't take the lock on its node after the lease was
   await sleep(1000);
   expect(await singleNode(2).inspect("released")).toMatchObject({ held: false });
   expect(await singleNode(2).inspect("kept")).toMatchObject({ held: true });
+});
+
+it("a delayed withdrawal from a failed try doesn't remove the vote that a later try won", async () => {
+  const holder = await connect({ 2: DOWN }).locks.acquire("a");
+  const when: FetchFault["when"] = (commands) => commands.flat().includes("try");
+  const faults = { 0: DOWN, 2: { action: "delay-request", delayMs: 3000, when, ...ALWAYS } } as const;
+  // A delayed request would have no effect if the node still had to load the script.
+  await (await connect().locks.acquire("b")).release();
+  const waiting = connect(faults, { nodeTimeoutMs: 5000 }).locks.acquire("a");
+  await sleep(100);
+  await holder.release();
+  const { fence } = await waiting;
+  await sleep(5000);
+  expect((await singleNode(2).inspect("a")).holders).toMatchObject([{ fence }]);
 });
 
 it("list() returns each lock once, whichever majority holds it and however small the pages are", async () => {
