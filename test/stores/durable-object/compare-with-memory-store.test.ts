@@ -23,3 +23,7 @@ describe.each([
     },
   );
 });
+
+it("once: matches the memory store if overlapping requests both evict the Durable Object", async () => {
+  expect(await compareStores(SUITES.once, () => createStorePair(runtime, true), 402, MOVES)).toBeUndefined();
+});

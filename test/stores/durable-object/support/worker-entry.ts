@@ -51,8 +51,13 @@ async function execute(call: Call, env: Env, context: Context): Promise<unknown>
     method === "fetch"
       ? await serializeResponse(await stub.fetch(...(args as [string, RequestInit])))
       : await (await stub.fetch(WATCH_URL, { method: "POST", body: JSON.stringify(call) })).json();
-  if (call.evicts) await unsafe.evict(stub, { webSockets: "hibernate" });
+  if (call.evicts) await unsafe.evict(stub, { webSockets: "hibernate" }).catch(ignoreIfEvicted);
   return result;
+}
+
+/** If two calls overlap, the first one to finish may already have evicted the object. */
+function ignoreIfEvicted(error: Error): void {
+  if (!error.message.includes("not currently running")) throw error;
 }
 
 async function serializeResponse(response: Response): Promise<SerializedResponse> {
