@@ -29,6 +29,16 @@ onEveryEngine("P1 lease objects stay consistent with the lock's read/write mode"
       expect(await lockOf(name).read.tryAcquire()).not.toBeNull();
     });
 
+    it("covers a nested write only until the original is downgraded", async () => {
+      const lock = lockOf(fixture.name());
+      const lease = await lock.write.acquire();
+      const [json, { locks }] = [lease.toJSON(), fixture.client()];
+      const write = () => locks.readWrite(lease.name).write.acquire({ within: locks.adopt(json) });
+      expect((await write()).mode).toBe("exclusive");
+      await lock.downgrade(lease);
+      await expect(write()).rejects.toThrow("doesn't cover");
+    });
+
     it("has no remaining time until the store confirms its mode", async () => {
       const lock = lockOf(fixture.name());
       const lease = await lock.write.acquire();

@@ -290,6 +290,8 @@ describe("idempotent() in Express", () => {
 
   it.each<[string, (bytes: Buffer) => object, string]>([
     ["in memory", (buffer) => ({ file: { originalname: "a.txt", size: buffer.length, buffer } }), "two"],
+    ["in a data field", (data) => ({ files: { scan: { name: "a.txt", size: data.length, data } } }), "two"],
+    ["under its name alone", (bytes) => ({ files: { scan: { name: `${bytes}.txt`, size: 1 } } }), "two"],
     [
       "on disk",
       ({ length }) => ({ files: { scans: [{ originalname: "a.txt", size: length, path: Math.random() }] } }),
