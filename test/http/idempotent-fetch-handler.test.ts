@@ -1,4 +1,5 @@
 import { createHmac } from "node:crypto";
+import { setTimeout as sleep } from "node:timers/promises";
 import { Hono } from "hono";
 import { expect, expectTypeOf, it, vi } from "vitest";
 import { faultyFetch } from "../../packages/dev/testing/index.ts";
@@ -153,10 +154,11 @@ onEveryEngine("idempotent() for fetch handlers", (fixture) => {
     const context = { waitUntil: (work: Promise<unknown>) => void pendingWork.push(work) };
     const request = requests();
     expect((await handle(request(), {}, context)).status).toBe(504);
-    expect(pendingWork).not.toEqual([]);
+    expect(await Promise.race([Promise.all(pendingWork), sleep(1000, "pending")])).toBe("pending");
     open();
     await Promise.all(pendingWork);
-    expect(await (await handle(request(), {}, context)).text()).toBe("paid");
+    const retry = await handle(request(), {}, context);
+    expect([await retry.text(), retry.headers.get("idempotent-replayed")]).toEqual(["paid", "true"]);
   });
 
   it("returns a slowly written response before its body ends, and replays it once it's complete", async () => {

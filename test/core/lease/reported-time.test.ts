@@ -54,12 +54,14 @@ onEveryEngine("the time that a lease reports", (f) => {
   });
 
   it("comes from the lease's own result if its renewal shares a request with a lease on multiple locks", async () => {
-    const { locks } = f.client();
+    const { locks, network } = await f.warmClient();
     const options = { ttlMs: 3000, renew: true };
     const kept = await locks.acquireAll([f.name(), f.name()], options);
     const taken = await locks.acquire(f.name(), options);
     await f.client().locks.forceRelease(taken.name);
+    network.clear();
     await sleep(1200);
+    expect(network.requests).toHaveLength(1);
     expect(taken.remainingMs()).toBe(0);
     expect(kept.remainingMs()).toBeGreaterThan(2500);
     await kept.release();

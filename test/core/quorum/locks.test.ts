@@ -170,4 +170,13 @@ describeQuorum("a quorum", 3, (f) => {
     expect(await locks.forceRelease(name)).toBe(false);
     expect(await locks.inspect(name)).toMatchObject({ held: false, used: 0, holders: [] });
   });
+
+  it("lists every lock if each node needs multiple pages", async () => {
+    const { locks } = f.client();
+    const prefix = `${f.name()}-`;
+    const names = Array.from({ length: 30 }, (_, i) => `${prefix}${10 + i}`);
+    await locks.acquireAll(names);
+    const listed = (await listPages(locks, { prefix, limit: 5 })).flat();
+    expect(new Set(listed.map(({ name }) => name))).toEqual(new Set(names));
+  });
 });

@@ -1,7 +1,11 @@
 import { expect, it } from "vitest";
 import type { FetchFault } from "../../../packages/dev/testing/index.ts";
 import { survey } from "../../../packages/sdk/core/commands/index.ts";
-import { voteScript, writeBackScript } from "../../../packages/sdk/core/commands/scripts.generated.ts";
+import {
+  listLocksScript,
+  voteScript,
+  writeBackScript,
+} from "../../../packages/sdk/core/commands/scripts.generated.ts";
 import { runsScript } from "../../cron/client-helpers.ts";
 import { listPages } from "../../support/read-all-lock-pages.ts";
 import { ALWAYS, sleep } from "../fail-open/outage-and-outcome-helpers.ts";
@@ -86,6 +90,13 @@ it("extend() rejects unless a majority confirms every one of the lease's locks",
   expect(await lease.extend()).toBeGreaterThan(29_000);
 });
 
+it("extend() reports a lease as lost if one of its locks is lost, even if another is undecided", async () => {
+  const lease = await connect({ 2: DOWN }).locks.acquireAll(["a", "b"]);
+  await singleNode(0).forceRelease("a");
+  await connect().locks.forceRelease("b");
+  await expect(lease.extend()).rejects.toMatchObject({ code: "lost" });
+});
+
 it("inspect() and survey() report a lock as held only if its voters and the unreachable nodes form a majority", async () => {
   await connect({ 2: DOWN }).locks.acquire("a");
   await singleNode(0).acquire("b");
@@ -96,6 +107,10 @@ it("inspect() and survey() report a lock as held only if its voters and the unre
   expect(await readUsage(connect({ 1: DOWN }), "a")).toEqual([1, 1]);
   expect(await readUsage(connect(), "b")).toEqual([0, 0]);
   await expect(connect({ 0: DOWN, 1: DOWN }).locks.inspect("a")).rejects.toMatchObject(UNAVAILABLE);
+  const scansOnly = { ...DOWN, when: runsScript(listLocksScript) };
+  await expect(survey(connect({ 0: scansOnly, 1: scansOnly }).store, "holdfast")).rejects.toMatchObject(
+    UNAVAILABLE,
+  );
 });
 
 it("a retry with the same attemptId gets the lease's fencing token, even if a late voter has a higher one", async () => {
@@ -127,18 +142,19 @@ it("a delayed withdrawal from a failed try doesn't remove the vote that a later 
   await (await connect().locks.acquire("b")).release();
   const waiting = connect(faults, { nodeTimeoutMs: 5000 }).locks.acquire("a");
   await sleep(100);
+  expect(await singleNode(2).inspect("a"), "the failed try's vote").toMatchObject({ held: true });
   await holder.release();
   const { fence } = await waiting;
   await sleep(5000);
   expect((await singleNode(2).inspect("a")).holders).toMatchObject([{ fence }]);
 });
 
-it("list() returns each lock once, whichever majority holds it and however small the pages are", async () => {
+it("list() returns each lock once, whichever majority holds it", async () => {
   const names = ["a", "b", "c", "d", "e", "f"];
   for (const [i, name] of names.entries()) await connect({ [i % 3]: DOWN }).locks.acquire(name);
   for (const { locks } of [connect(), connect({ 0: DOWN })])
     expect(
-      (await listPages(locks, { limit: 1 }))
+      (await listPages(locks, {}))
         .flat()
         .map(({ name }) => name)
         .sort(),

@@ -64,4 +64,5 @@ it("foundQuorum rejects if a node responds at first but can't be admitted", asyn
 it("foundQuorum rejects if it can't read a node's highest token", async () => {
   const when: FetchFault["when"] = (commands) => !commands.flat().includes("");
   await expect(foundQuorum(connect({ 2: { ...DOWN, when } }).stores)).rejects.toMatchObject(UNAVAILABLE);
+  await foundQuorum(connect().stores);
 });

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { PROPERTY_SEED } from "../../support/property-seed.ts";
 import { SUITES } from "../memory/differential/command-suites.ts";
 import { compareStores } from "../memory/differential/compare-stores.ts";
+import { once } from "../memory/differential/jobs/generate-operations.ts";
 import { createStorePair } from "./support/memory-and-object-stores.ts";
 import { withRuntime } from "./support/workerd-process.ts";
 
@@ -25,5 +26,5 @@ describe.each([
 });
 
 it("once: matches the memory store if overlapping requests both evict the Durable Object", async () => {
-  expect(await compareStores(SUITES.once, () => createStorePair(runtime, true), 402, MOVES)).toBeUndefined();
+  expect(await compareStores(once, () => createStorePair(runtime, true), 402, MOVES)).toBeUndefined();
 });

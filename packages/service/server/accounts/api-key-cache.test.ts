@@ -51,6 +51,18 @@ test.each([
   expect(await statusOf(elsewhere, key)).toBe(401);
 });
 
+test("a revoked admin key can't revoke another key, even on an instance that has it cached", async () => {
+  const [here, elsewhere] = twoInstances();
+  const newAdmin = () => here.newKey({ scopes: ["locks:admin"] });
+  const admin = await newAdmin();
+  const revoke = ({ id }: { id: string }) => elsewhere.call("DELETE", `/v1/keys/${id}`, { token: admin.key });
+  const [first, second] = [await newAdmin(), await newAdmin()];
+  await revoke(first);
+  await here.call("DELETE", `/v1/keys/${admin.id}`);
+  expect((await revoke(second)).status).toBe(401);
+  expect([await statusOf(here, first.key), await statusOf(here, second.key)]).toEqual([401, 200]);
+});
+
 test("an API key gets 503 if its cache entry has expired and the database is down", async () => {
   const instance = recordingClient(service.options());
   const { key } = await instance.newKey();
