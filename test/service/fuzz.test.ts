@@ -173,11 +173,11 @@ function damaged(value: unknown, damage: { at: number; value: unknown; extra: bo
   return { ...value, [key]: damage.value };
 }
 
-/** Joins a held lock's queue. Some seeds never generate a valid request that does. */
-function joinQueue(): Drawn {
+/** Joins a held lock's queue. Some seeds never generate a valid request that does, or one that gets a 415. */
+function joinQueue(contentType = "application/json"): Drawn {
   const inQueue = { channel: `wake:${"c".repeat(22)}`, nonce: "nonce-of-the-waiter", forMs: 10_000 };
   const value = { attemptId: "attempt-that-waits", owner: "owner-that-waits", inQueue };
-  const headers = { authorization: `Bearer ${OPERATOR_KEY}`, "content-type": "application/json" };
+  const headers = { authorization: `Bearer ${OPERATOR_KEY}`, "content-type": contentType };
   return { method: "POST", path: "/v1/locks/busy/acquire", headers, body: JSON.stringify(value), value };
 }
 
@@ -199,7 +199,7 @@ test("every response to a random request matches the OpenAPI spec", { timeout: 1
         checkResponse(operation, drawn, response, text);
       }),
       operation.path === "/v1/locks/{name}/acquire"
-        ? { numRuns: RUNS + 1, examples: [[joinQueue()]] }
+        ? { numRuns: RUNS + 2, examples: [[joinQueue()], [joinQueue("text/plain")]] }
         : { numRuns: RUNS },
     );
   // The random requests must cover successes and each kind of error.

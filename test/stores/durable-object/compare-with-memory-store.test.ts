@@ -3,6 +3,7 @@ import { PROPERTY_SEED } from "../../support/property-seed.ts";
 import { SUITES } from "../memory/differential/command-suites.ts";
 import { compareStores } from "../memory/differential/compare-stores.ts";
 import { once } from "../memory/differential/jobs/generate-operations.ts";
+import { lockSuite } from "../memory/differential/locks/generate-operations.ts";
 import { createStorePair } from "./support/memory-and-object-stores.ts";
 import { withRuntime } from "./support/workerd-process.ts";
 
@@ -25,6 +26,11 @@ describe.each([
   );
 });
 
-it("once: matches the memory store if overlapping requests both evict the Durable Object", async () => {
-  expect(await compareStores(once, () => createStorePair(runtime, true), 402, MOVES)).toBeUndefined();
+it.each([
+  ["overlapping requests both evict it", once, true, 402],
+  ["one command notifies multiple channels", lockSuite("semaphore"), false, 415],
+] as const)("a Durable Object matches the memory store if %s", async (_, suite, evicts, seed) => {
+  expect(
+    await compareStores<unknown>(suite, () => createStorePair(runtime, evicts), seed, MOVES),
+  ).toBeUndefined();
 });

@@ -19,11 +19,18 @@ export function createStorePair(runtime: Runtime, evicts: boolean): StorePair {
   const now = () => pair.now;
   const pair: StorePair = {
     now: START_MS,
-    memory: withSubscriptions(createStoreFromDatabase(database, now)),
+    memory: groupedByChannel(withSubscriptions(createStoreFromDatabase(database, now))),
     step: () => ({ database, namespace: NAMESPACE, now: pair.now }),
-    server: objectSide(runtime, now, evicts),
+    server: groupedByChannel(objectSide(runtime, now, evicts)),
   };
   return pair;
+}
+
+/** Each channel has its own socket, so notifications are ordered only within a channel. */
+function groupedByChannel(side: ComparedStore): ComparedStore {
+  const channelOf = (notification: string) => notification.slice(0, notification.indexOf(" "));
+  const byChannel = (a: string, b: string) => channelOf(a).localeCompare(channelOf(b));
+  return { ...side, received: async () => (await side.received()).toSorted(byChannel) };
 }
 
 function objectSide(runtime: Runtime, now: () => number, evicts: boolean): ComparedStore {
