@@ -126,12 +126,12 @@ describe("a quorum node whose redis-server restarted with its data intact", () =
     await server?.restart();
   };
 
-  it("is barred from voting at first if restarts is 'lossy', but not if it's 'durable'", async () => {
+  it("is barred from voting at first if restarts is 'lossy' (the default), but not if it's 'durable'", async () => {
     for (const [restarts, state] of [
       ["lossy", "barred"],
       ["durable", "voting"],
     ] as const) {
-      const quorum = store({ restarts });
+      const quorum = store(restarts === "lossy" ? {} : { restarts });
       const locks = createLocks({ store: quorum, namespace: restarts });
       await foundQuorum(
         clients.map((client) => ioredisStore(client)),
