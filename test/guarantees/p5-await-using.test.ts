@@ -19,6 +19,19 @@ onEveryEngine("P5 losing a lease inside an `await using` block", (f) => {
     expect(error).toMatchObject({ lock: name, reason: "expired" });
   });
 
+  it("does not throw if an abort listener was told of the loss, however long the block takes to stop", async () => {
+    const onAbort = vi.fn();
+    const clock = manualClock();
+    const { locks } = f.client({ clock });
+    const error = await errorOf(async () => {
+      await using lease = await locks.acquire(f.name(), { ttlMs: 10_000 });
+      lease.signal.addEventListener("abort", onAbort);
+      await clock.advance(11_000);
+    });
+    expect(onAbort).toHaveBeenCalledOnce();
+    expect(error).toBeUndefined();
+  });
+
   it('throws a "lost" error at the end of the block if another client stole the lock', async () => {
     const name = f.name();
     const { locks } = f.client();
