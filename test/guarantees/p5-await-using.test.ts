@@ -36,7 +36,8 @@ onEveryEngine("P5 losing a lease inside an `await using` block", (f) => {
     const name = f.name();
     const { locks } = f.client();
     const error = await errorOf(async () => {
-      await using _ = await locks.acquire(name);
+      await using lease = await locks.acquire(name);
+      lease.signal.throwIfAborted();
       await f.client().locks.acquire(name, { steal: true });
     });
     expect(error).toMatchObject({ code: "lost", lock: name, reason: "taken" });

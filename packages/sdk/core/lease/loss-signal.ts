@@ -3,9 +3,8 @@ import { type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
 import type { LeaseState } from "./lease-state.ts";
 
 /**
- * If an `await using` block exits this soon after the signal aborts, assume that the holder noticed the loss. Tracking
- * reads of the signal isn't enough, because some APIs, such as browser `fetch`, react to an abort without reading the
- * signal's properties.
+ * A holder can react to an abort without reading the signal, so `abortWith`'s own read counts as noticing the loss.
+ * Where reads can't be tracked (see `guardSignal`), exiting an `await using` block this soon after the abort counts.
  */
 const LOSS_NOTICED_WINDOW_MS = 50;
 
