@@ -51,7 +51,7 @@ export const DEFAULT_PARTS: Parts = {
     for (const fault of [lostReply, silentServer]) await fault(withOneRun(bench), 20, mutexPeers);
   },
   cost: (bench) =>
-    costPerItem(bench, "for each grant", [20], [...UNCONTENDED_WORKLOADS, ...CONTENDED_WORKLOADS], "bill"),
+    costPerItem(bench, "cost per grant", [20], [...UNCONTENDED_WORKLOADS, ...CONTENDED_WORKLOADS], "bill"),
   object: measureObjectCounts,
   async "object-times"(bench) {
     await measureObjectHandover(bench, 20, 20);
@@ -62,5 +62,5 @@ export const DEFAULT_PARTS: Parts = {
 /** Every part that `--only` can select. `growth` only prints its table. */
 export const PARTS: Parts = {
   ...DEFAULT_PARTS,
-  growth: (bench) => costPerItem(bench, "for each of them", [10, 1000], WORKLOADS),
+  growth: (bench) => costPerItem(bench, "cost per item", [10, 1000], WORKLOADS),
 };

@@ -75,8 +75,8 @@ describe("a single run of each benchmark scenario", () => {
 
   it("measures when a holder learns of a lost lock if the server hangs, which @upstash/lock never reports", async () => {
     const rows = await rowsOf((bench) => silentServer(bench, 4, [holdfast, upstashLock()]));
-    expect(value(rows, "told after the expiry")).toEqual(expect.any(Number));
-    expect(value(rows, "told after the expiry", upstashLock().name)).toBeNull();
+    expect(value(rows, "loss reported, relative to expiration")).toEqual(expect.any(Number));
+    expect(value(rows, "loss reported, relative to expiration", upstashLock().name)).toBeNull();
   });
 
   it.each([...UNCONTENDED_WORKLOADS, ...CONTENDED_WORKLOADS])(
@@ -92,8 +92,8 @@ describe("a single run of each benchmark scenario", () => {
     "compares Redis CPU time for an uncontended lock with the Redis in Action baseline lock",
     async () => {
       const rows = await rowsOf((bench) => serverCpu(bench, 3));
-      expect(value(rows, "a new name ÷ the book's", "the book's lock")).toBe(1);
-      expect(value(rows, "the same name", "holdfast, mutex")).toBeGreaterThan(0);
+      expect(value(rows, "new name vs. baseline", "baseline lock")).toBe(1);
+      expect(value(rows, "reused name", "holdfast, mutex")).toBeGreaterThan(0);
     },
   );
 
@@ -106,7 +106,7 @@ describe("a single run of each benchmark scenario", () => {
 
   it("compares the CPU time of a streamed export with and without a lock", async () => {
     const rows = await rowsOf((bench) => streamCpu(bench, 5000));
-    expect(value(rows, "CPU ÷ unwrapped", "unwrapped")).toBe(1);
+    expect(value(rows, "CPU vs. unwrapped", "unwrapped")).toBe(1);
     for (const peer of ["lockedResponse", "lockRoute"]) expect(value(rows, "CPU", peer)).toBeGreaterThan(0);
   });
 

@@ -106,7 +106,8 @@ async function main(engine: EngineName): Promise<void> {
   const warning = isBusy
     ? " **The machine was overloaded: times, and counts that depend on them, mean little.**"
     : "";
-  const runInfo = `${database}, commit ${commit}. ${describeConditions()}.${warning}`;
+  const conditions = `${describeConditions()}.`;
+  const runInfo = `${database}, commit ${commit}. ${conditions}${warning}`;
   const formattedTables = results
     .filter(([, rows]) => rows.length > 0)
     .map(([name, rows]) => [name, (LAYOUTS[name] ?? formatTables)(rows)] as const);
@@ -114,9 +115,10 @@ async function main(engine: EngineName): Promise<void> {
   const allRows = results.flatMap(([, rows]) => rows);
   writeFileSync(RESULTS_FILE, `${JSON.stringify(allRows, null, 2)}\n`);
   if (values.docs) {
-    // Parts can be measured separately, so each records when it ran.
+    // Parts can be measured separately, so each records when it ran. Sizes don't depend on the database, and they're
+    // remeasured along with code changes, whose commit hashes don't survive a rebase.
     const sections = Object.fromEntries(
-      formattedTables.map(([name, text]) => [name, `${text}\n\n${runInfo}`]),
+      formattedTables.map(([name, text]) => [name, `${text}\n\n${name === "size" ? conditions : runInfo}`]),
     );
     writeFileSync(DOCS_PAGE, withResults(readFileSync(DOCS_PAGE, "utf8"), sections));
   }

@@ -23,7 +23,7 @@ it("a Durable Object lock takes two requests and costs at most a quarter of Upst
   const valueIn = (scenario: string, metric: string, peer = "Durable Object") =>
     rows.find((row) => row.scenario === scenario && row.metric === metric && row.peer === peer)?.median ??
     Number.NaN;
-  for (const scenario of ["a free lock", "once, the first call"])
+  for (const scenario of ["uncontended lock", "once, first call"])
     expect([valueIn(scenario, "round trips"), valueIn(scenario, "requests")]).toEqual([1, 2]);
 
   const costs = (await read("concepts/costs.md")).replaceAll("`", "").toLowerCase();

@@ -15,7 +15,7 @@ export async function measureObjectHandover(bench: Bench, rttMs: number, waiters
   // Warm up: load scripts, open connections, and compile code.
   for (const backend of worker.backends) await contend(backend);
   await runInterleaved(bench.runs, worker.backends, async (backend) => {
-    const add = beginMeasurement(bench, `${waiters} × ${HOLD_MS} ms, for each grant`, backend.name, rttMs);
+    const add = beginMeasurement(bench, `${waiters} × ${HOLD_MS} ms, cost per grant`, backend.name, rttMs);
     const pings: number[] = [];
     for (let ping = 0; ping < PINGS; ping++) pings.push(await backend.call("ping", newName()));
     await backend.takeBill();
@@ -49,7 +49,7 @@ export async function measureObjectGrants(
   for (const backend of worker.backends) await grantsPerSecond(backend, Math.max(...callerCounts));
   for (const callers of callerCounts)
     await runInterleaved(bench.runs, worker.backends, async (backend) => {
-      const add = beginMeasurement(bench, "grants of free locks in one namespace", backend.name);
-      add(`${callers} at once`, "per second", await grantsPerSecond(backend, callers));
+      const add = beginMeasurement(bench, "uncontended grants in one namespace", backend.name);
+      add(`${callers} concurrent`, "per second", await grantsPerSecond(backend, callers));
     });
 }

@@ -7,9 +7,9 @@ const MINUTE_MS = 60_000;
 
 /** Each scenario prepares a series of calls. A call returns the number of round trips before its callback started. */
 const SCENARIOS: Readonly<Record<string, (backend: Backend) => () => Promise<number>>> = {
-  "a free lock": (backend) => () => backend.call("lock", newName()),
-  "once, the first call": (backend) => () => backend.call("once", newName()),
-  "a cron run"(backend) {
+  "uncontended lock": (backend) => () => backend.call("lock", newName()),
+  "once, first call": (backend) => () => backend.call("once", newName()),
+  "cron run"(backend) {
     const job = newName();
     let scheduledTime = Date.now() - (SAMPLES + 1) * MINUTE_MS;
     return () => {
@@ -44,7 +44,7 @@ export function objectCountTable(rows: readonly Row[]): string {
   const rowLabelOf = ({ scenario, peer }: Row) => `${scenario}: ${peer}`;
   const counts = rows.filter(({ metric }) => metric !== "billed commands" && metric !== "$ per million");
   return formatSection(
-    "for each call",
+    "cost per call",
     pivotTable(counts, rowLabelOf, ({ metric }) => metric),
   );
 }

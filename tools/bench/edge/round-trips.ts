@@ -35,10 +35,10 @@ const lastResponseAt = (timings: readonly Timing[]) =>
   Math.max(...timings.map(({ answeredAt }) => answeredAt));
 
 const SCENARIOS: readonly Scenario[] = [
-  { title: "a free lock around work", run: singleCall("locked") },
-  { title: "read, change and write", run: singleCall("update") },
+  { title: "uncontended lock", run: singleCall("locked") },
+  { title: "update, 1 caller", run: singleCall("update") },
   {
-    title: `the same by ${UPDATERS} at once, each change`,
+    title: `update, ${UPDATERS} callers (per update)`,
     calls: UPDATERS,
     async run(worker, key, network) {
       const timings = await runConcurrently(UPDATERS, () => worker.call("update", key));
@@ -47,14 +47,14 @@ const SCENARIOS: readonly Scenario[] = [
       return (lastResponseAt(timings) - Math.min(...timings.map(({ startedAt }) => startedAt))) / UPDATERS;
     },
   },
-  { title: "once, the first call", run: singleCall("once") },
+  { title: "once, first call", run: singleCall("once") },
   {
-    title: "once, a repetition",
+    title: "once, duplicate call",
     prepare: (worker, key) => worker.call("once", key),
     run: singleCall("once"),
   },
   {
-    title: `once, until the last of ${WAITERS} has the result`,
+    title: `once, last of ${WAITERS} waiters`,
     calls: WAITERS + 1,
     async run(worker, key) {
       const timings = await runConcurrently(WAITERS + 1, () => worker.call("once", key, COMPUTE_MS));

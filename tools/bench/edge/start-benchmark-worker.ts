@@ -11,7 +11,7 @@ export const UPSTASH_LOCK = withVersion("@upstash/lock");
 const ENTRIES = {
   holdfast: new URL("./workers/holdfast.ts", import.meta.url),
   [UPSTASH_LOCK]: new URL("./workers/upstash-lock.ts", import.meta.url),
-  "by hand": new URL("./workers/handwritten-lock.ts", import.meta.url),
+  "hand-tuned SET NX": new URL("./workers/handwritten-lock.ts", import.meta.url),
 };
 
 /** Workers that each make one kind of call, as documented. */

@@ -50,7 +50,7 @@ export async function workerCpu(bench: Bench, count: number): Promise<void> {
   const requests: RequestPlan = { use: "locked", nextName: newName, count };
   await loadScripts(bench.network, libraries, requests);
   await runInterleaved(bench.runs, libraries, async (library) => {
-    const add = beginMeasurement(bench, "CPU of a Worker's request with a free lock", library.name);
+    const add = beginMeasurement(bench, "Worker CPU time per request, uncontended lock", library.name);
     const { first, warm, idle } = await measure(bench.network, library, requests);
     add("load", "ms", await measureLoadMs(bench.network, library));
     add("first", "ms", first);
@@ -78,7 +78,7 @@ export async function callCpu(bench: Bench, count: number): Promise<void> {
     }
     const upstashTimes = times.get(UPSTASH_LOCK) as CpuTimesWithLoad;
     for (const [name, { load, first, warm }] of times) {
-      const add = beginMeasurement(bench, "CPU of a Worker's request with one call", name);
+      const add = beginMeasurement(bench, "Worker CPU time per request, by API", name);
       add("load", "ms", load);
       add("first", "ms", first);
       add("warm", "ms", warm);

@@ -17,12 +17,11 @@ const OPTIONS = { ttlMs: TTL_MS, waitMs: Number.POSITIVE_INFINITY, renew: false 
 
 /** Ways to protect concurrent trades, keyed by table label. */
 export const STRATEGIES = {
-  "the book's lock": async (redis) => lockedTrades(redis, await createBookLock(redis), marketLockName),
+  "baseline lock": async (redis) => lockedTrades(redis, await createBookLock(redis), marketLockName),
   WATCH: async (redis) => watchedTrades(redis),
   "holdfast, request": async (redis) => lockedTrades(redis, holdfastLock(redis), marketLockName),
   "holdfast, transaction": async (redis) => transactionTrades(redis, marketLockName),
-  "the book's lock, per item": async (redis) =>
-    lockedTrades(redis, await createBookLock(redis), itemLockName),
+  "baseline lock, per item": async (redis) => lockedTrades(redis, await createBookLock(redis), itemLockName),
   "holdfast, request, per item": async (redis) => lockedTrades(redis, holdfastLock(redis), itemLockName),
   "holdfast, transaction, per item": async (redis) => transactionTrades(redis, itemLockName),
 } satisfies Record<string, (redis: Redis) => Promise<Trades>>;
@@ -34,7 +33,7 @@ export type StrategyName = keyof typeof STRATEGIES;
  * run this round.
  */
 export function baselineOf(strategy: StrategyName): StrategyName {
-  return strategy.endsWith("per item") ? "the book's lock, per item" : "the book's lock";
+  return strategy.endsWith("per item") ? "baseline lock, per item" : "baseline lock";
 }
 
 function lockedTrades(redis: Redis, withLock: WithLock, lockNameOf: (item: string) => string): Trades {

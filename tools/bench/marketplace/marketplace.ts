@@ -63,9 +63,9 @@ export async function marketplace(
       add("listings", "per second", Math.round(perSecond(sellers)));
       add("purchases", "per second", Math.round(perSecond(buyers)));
       const baselineRate = latestPurchases.get(baselineOf(strategy)) ?? Number.NaN;
-      add("purchases ÷ the book's", "ratio", perSecond(buyers) / baselineRate);
+      add("purchases vs. baseline", "ratio", perSecond(buyers) / baselineRate);
       const trades = [...sellers, ...buyers].reduce((sum, { all }) => sum + all, 0);
-      add("scripts of a trade", "µs", Math.round((await commandTimeMicros(redis, ["evalsha"])) / trades));
+      add("script time per trade", "µs", Math.round((await commandTimeMicros(redis, ["evalsha"])) / trades));
     });
   }
 }

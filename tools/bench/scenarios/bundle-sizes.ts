@@ -6,7 +6,7 @@ import { withVersion } from "../peers/lock-library-interface.ts";
 /** Each import is measured with all its dependencies, bundled, minified, and gzipped. Node built-ins are excluded. */
 const IMPORTS: Record<string, string> = {
   holdfast: `export { createMutexes, restStore } from "../../../dist/mutex.js";`,
-  "holdfast (every kind)": `export { createLocks, restStore } from "../../../dist/index.js";`,
+  "holdfast (all lock types)": `export { createLocks, restStore } from "../../../dist/index.js";`,
   [withVersion("@upstash/lock")]:
     `export { Lock } from "@upstash/lock"; export { Redis } from "@upstash/redis/cloudflare";`,
   [withVersion("redis-semaphore")]:
@@ -20,7 +20,7 @@ const IMPORTS: Record<string, string> = {
 
 export async function sizes(bench: Bench): Promise<void> {
   for (const [peer, code] of Object.entries(IMPORTS))
-    beginMeasurement(bench, "size of a mutex with its client", peer)(
+    beginMeasurement(bench, "mutex bundle size, including the client", peer)(
       "minified + gzip",
       "bytes",
       await bundledSize(code, import.meta.filename, isBuiltin),

@@ -63,7 +63,7 @@ const PRIMITIVES: readonly Primitive[] = [
   lockPrimitive("read", ({ locks }, name) => locks.readWrite(name).read.acquire(WAIT_FOREVER), acquireWrite),
   lockPrimitive("write", acquireWrite),
   lockPrimitive(`semaphore, ${PERMITS} permits`, acquirePermits(1), acquirePermits(PERMITS)),
-  lockPrimitive("acquireAll, 3 names", ({ locks }, name) =>
+  lockPrimitive("acquireAll, 3 locks", ({ locks }, name) =>
     locks.acquireAll([`${name}:a`, `${name}:b`, `${name}:c`], WAIT_FOREVER),
   ),
   lockPrimitive("election", async ({ locks }, name) => {
@@ -79,7 +79,7 @@ const PRIMITIVES: readonly Primitive[] = [
 
 /** Sequential, uncontended operations. */
 export const UNCONTENDED_WORKLOADS: readonly Workload[] = PRIMITIVES.map(({ name, runUncontended }) => ({
-  what: `${name}, free`,
+  what: `${name}, uncontended`,
   async prepare(client, count) {
     await runUncontended(client, newName());
     return {

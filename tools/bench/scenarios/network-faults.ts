@@ -37,11 +37,12 @@ export async function silentServer(bench: Bench, rttMs: number, peers: readonly 
   const { network } = bench;
   await comparePeers(
     bench,
-    "silent server, TTL 1 s",
+    "unresponsive server, TTL 1 s",
     { rttMs },
     peers,
     async ([{ holdAndRenew, remainingMs }], add, peer) => {
-      if (!holdAndRenew || !remainingMs) return add("told after the expiry", "ms", Number.POSITIVE_INFINITY);
+      if (!holdAndRenew || !remainingMs)
+        return add("loss reported, relative to expiration", "ms", Number.POSITIVE_INFINITY);
       const lossReported = Promise.withResolvers<number>();
       const name = newName();
       try {
@@ -58,7 +59,7 @@ export async function silentServer(bench: Bench, rttMs: number, peers: readonly 
           lossReported.promise,
           sleep(expiresAt + LOSS_REPORT_TIMEOUT_MS - performance.now(), Number.POSITIVE_INFINITY),
         ]);
-        add("told after the expiry", "ms", reportedAt - expiresAt);
+        add("loss reported, relative to expiration", "ms", reportedAt - expiresAt);
       } finally {
         await network.call("heal");
       }

@@ -31,7 +31,7 @@ export async function streamCpu(bench: Bench, rows: number): Promise<void> {
       const ms = await cpuMs(path);
       unwrappedMs ??= ms;
       add("CPU", "ms", ms);
-      add("CPU ÷ unwrapped", "ratio", ms / unwrappedMs);
+      add("CPU vs. unwrapped", "ratio", ms / unwrappedMs);
     }
   }
   await locks.close();

@@ -5,14 +5,14 @@ import { type Bench, beginMeasurement, newName, quantile } from "../benchmark-ru
 import { createBookLock, type WithLock } from "../marketplace/redis-in-action-lock.ts";
 import { commandTimeMicros } from "../redis-command-time.ts";
 
-const BASELINE_PEER = "the book's lock";
+const BASELINE_PEER = "baseline lock";
 /** The server reports wall time, so batches are short enough that most aren't interrupted by another process. */
 const BATCH_SIZE = 10;
 
 /** A release stores its attempt ID, so a frequently reused lock has a larger record. */
 const NAME_GENERATORS: Readonly<Record<string, () => string>> = {
-  "a new name": newName,
-  "the same name": () => "bench:same",
+  "new name": newName,
+  "reused name": () => "bench:same",
 };
 
 /** Measures server time for an uncontended acquire and release, using INFO commandstats. Requires redis-server. */
@@ -46,9 +46,9 @@ export async function serverCpu(bench: Bench, batches: number): Promise<void> {
           samples.get(peer)?.push(await microsPerCycle(peer, withLock, chooseName));
       const median = (peer: string) => quantile(samples.get(peer) ?? [], 0.5);
       for (const peer of samples.keys()) {
-        const add = beginMeasurement(bench, "the server's CPU for a free lock, taken and released", peer);
+        const add = beginMeasurement(bench, "Redis CPU time per uncontended acquire and release", peer);
         add(title, "µs", median(peer));
-        add(`${title} ÷ the book's`, "ratio", median(peer) / median(BASELINE_PEER));
+        add(`${title} vs. baseline`, "ratio", median(peer) / median(BASELINE_PEER));
       }
     }
 }
