@@ -5,17 +5,26 @@ import { formatMegabytes, type MemoryTrend, WARM_UP_MINUTES } from "./memory-tre
 import { type Sample, total } from "./metrics-snapshot.ts";
 import { MAX_TTL_MS } from "./pass-fail-checks.ts";
 
-/** Formats the report as Markdown for the terminal and docs. */
+/** Formats the report as Markdown for the terminal. */
 export function formatReport(report: LoadReport): string {
   return [
     formatClients(report),
-    report.problems.length === 0
-      ? "**No problem was found.**"
-      : `**Problems:**\n\n${report.problems.map((problem) => `- ${problem}`).join("\n")}`,
+    formatResult(report),
     ...(report.rates.length > 0 ? [formatRates(report)] : []),
     formatTraffic(report),
     formatTrends(report),
     formatIdleState(report),
+  ].join("\n\n");
+}
+
+/** Formats the part of the report that goes in the docs. `args` are the run's command-line arguments. */
+export function formatSummary(report: LoadReport, args: readonly string[]): string {
+  const flags = args.filter((arg) => arg !== "--docs").join(" ");
+  return [
+    `\`npm run load${flags && ` -- ${flags}`}\`: ${formatResult(report)}`,
+    formatClients(report),
+    ...(report.rates.length > 0 ? [formatRates(report)] : []),
+    ...(report.trends.length > 0 ? [formatTrends(report)] : []),
   ].join("\n\n");
 }
 
@@ -27,6 +36,18 @@ export function formatSample(sample: Sample): string {
       `${name} ${heapUsed ? `${formatMegabytes(heapUsed)}/` : ""}${formatMegabytes(rss)}`,
   );
   return `${minutes.toFixed(1)} min: ${total(sample.cycles)} cycles, ${violations} violations, ${engine.keys} keys, MB ${memory.join(", ")}`;
+}
+
+/** A run can pass with memory growth over its limit, so the result says when that happened. */
+function formatResult({ problems, trends }: LoadReport): string {
+  if (problems.length > 0) return `**Failed.**\n\n${problems.map((problem) => `- ${problem}`).join("\n")}`;
+  const overLimit = trends
+    .filter(({ counts, verdict }) => counts && verdict === "given back")
+    .map(
+      ({ process, metric, slope, limit }) =>
+        `The \`${process}\` process's ${metric} grew by ${formatMegabytes(slope)} MB per hour, over its limit of ${formatMegabytes(limit)}, but the memory was given back by the end of the run.`,
+    );
+  return ["**Passed.**", ...overLimit].join(" ");
 }
 
 function formatClients({ options, conditions }: LoadReport): string {
@@ -67,7 +88,7 @@ function formatTraffic({ requests, answers, database, atRest }: LoadReport): str
   return [
     `Under load and faults: ${formatNumber(total(atRest.cycles))} cycles, ${formatNumber(atRest.holds)} holds compared, ${formatNumber(database.requests)} requests to the database, ${formatNumber(database.hit)} of them hit by a fault or an outage.`,
     table,
-    `HTTP answers: ${counts(answers)}. Failed cycles: ${counts(atRest.errors)}.`,
+    `HTTP responses: ${counts(answers)}. Failed cycles: ${counts(atRest.errors)}.`,
   ].join("\n\n");
 }
 
@@ -100,9 +121,14 @@ function formatIdleState({ rest, options }: LoadReport): string {
     : `${idle} ${keys}; ${formatSeconds(emptyAfterMs)} s after the last cycle ${formatNumber(keysLeft)} keys were left.`;
 }
 
+/** Formats counts as in "9,839 × 200, 506 × 409 (held)". */
 function counts(counts: Readonly<Record<string, number>>): string {
   const entries = Object.entries(counts).sort(([, a], [, b]) => b - a);
-  return entries.map(([key, count]) => `${key} ${formatNumber(count)}`).join(", ") || "none";
+  return (
+    entries
+      .map(([key, count]) => `${formatNumber(count)} × ${key.replace(/^(\d{3}) (.+)/, "$1 ($2)")}`)
+      .join(", ") || "none"
+  );
 }
 
 const formatNumber = (value: number) => value.toLocaleString("en");

@@ -5,7 +5,7 @@ import { createShutdownSignal } from "../../scripts/start/demo-report.ts";
 import { withResults } from "../support/markdown.ts";
 import { runLoadTest } from "./load.ts";
 import { type LoadOptions, readOptions, USAGE } from "./options.ts";
-import { formatReport, formatSample } from "./report.ts";
+import { formatReport, formatSample, formatSummary } from "./report.ts";
 
 // Entry point for `npm run load` and `npm run load -- --soak`.
 
@@ -47,8 +47,10 @@ async function run(options: LoadOptions): Promise<number> {
   const { command, page, report: file } = options;
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, `${JSON.stringify(report, null, 2)}\n`);
-  const text = formatReport(report);
-  process.stdout.write(`\n${text}\n\nAll figures are in ${file}.\n`);
-  if (page) writeFileSync(page, withResults(readFileSync(page, "utf8"), { [command]: text }));
+  process.stdout.write(`\n${formatReport(report)}\n\nAll figures are in ${file}.\n`);
+  if (page) {
+    const summary = formatSummary(report, process.argv.slice(2));
+    writeFileSync(page, withResults(readFileSync(page, "utf8"), { [command]: summary }));
+  }
   return report.problems.length === 0 ? 0 : 1;
 }
