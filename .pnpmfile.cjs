@@ -1,10 +1,11 @@
-// Gives the root the tools of the toolchain. Their versions are in the catalog, so that one update changes both.
+// Adds the tools in toolchain/package.json to the root package. Their versions are in the catalog, so one update
+// changes both packages.
 // `publicHoistPattern` cannot replace this: `pnpm --filter <package> add` removes the commands of hoisted tools.
 
 const { devDependencies, optionalDependencies } = require("./toolchain/package.json");
 
 function addTools(manifest) {
-  // An install for the build, which names Node 20, then skips it. `--prod` alone would not.
+  // Require Node 24 so that a build-only install, which targets Node 20, skips the Node binaries. `--prod` alone wouldn't.
   if (manifest.name in optionalDependencies) return { ...manifest, engines: { node: ">=24" } };
   if (manifest.name !== "holdfast") return manifest;
   return {

@@ -97,7 +97,7 @@ catalogs:
 overrides:
   sharp: '-'
 
-pnpmfileChecksum: sha256-5tRbrnjK+kVvKM+aqXvrNBawHmdjjOP5rg70xnUVpc8=
+pnpmfileChecksum: sha256-UxGv+NO4cFLaXE7v/ZVMp2uynFSXNYCvD1+AiXOw4MU=
 
 importers:
 
