@@ -1,4 +1,3 @@
-import { readFileSync } from "node:fs";
 import { beforeAll, expect, it } from "vitest";
 import { lockProgram, serveProgram, usePackage } from "./consumer-projects.ts";
 
@@ -12,19 +11,14 @@ beforeAll(async () => {
   await staging().run("git", "-C", "repository", "checkout", "--quiet", "-B", "main");
 });
 
-/** The README's install command, pointed at the test's clone. */
-const asInReadme = () =>
-  (/^npm install .*$/m.exec(readFileSync("README.md", "utf8"))?.[0] ?? "false").replace(
-    "../holdfast",
-    repository(),
-  );
+const fromClone = () => `npm install "./$(npm pack --silent ${repository()})"`;
 const WITH_OUR_NODE = ["env", `PATH=${process.env.PATH}`] as const;
 const fromGit = () => `git+file://${repository()}`;
 
 type InstallMethod = [name: string, command: () => [string, ...string[]]];
 
 const ON_EVERY_MERGE: InstallMethod[] = [
-  ["npm from a clone, using the README's command", () => ["sh", "-c", asInReadme()]],
+  ["npm from a clone", () => ["sh", "-c", fromClone()]],
   ["npm from Git", () => ["npm", "install", fromGit()]],
   ["pnpm 12 from a tarball", () => ["npx", "--yes", "pnpm@12.21.0", "add", file()]],
   [

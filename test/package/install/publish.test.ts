@@ -1,7 +1,6 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, expect, it, vi } from "vitest";
-import manifest from "../../../package.json" with { type: "json" };
 import { Project } from "./consumer-projects.ts";
 import { startRegistry } from "./local-npm-registry.ts";
 
@@ -9,7 +8,9 @@ import { startRegistry } from "./local-npm-registry.ts";
 
 vi.setConfig({ testTimeout: 20 * 60_000, hookTimeout: 20 * 60_000 });
 const REPOSITORY = "https://example.com/team/holdfast";
-const TAG = `v${manifest.version}`;
+/** The repository's own version may be a prerelease, which wouldn't become `latest`. */
+const VERSION = "98.0.0";
+const TAG = `v${VERSION}`;
 
 let project: Project;
 let toRegistry: string;
@@ -19,6 +20,8 @@ beforeAll(async () => {
   project = stack.use(await Project.create({}));
   toRegistry = `--registry=${registry.url}`;
   await project.run("git", "clone", "--quiet", "--no-local", "--depth=1", process.cwd(), "release");
+  await project.run("npm", "pkg", "set", "--prefix=release", `version=${VERSION}`);
+  await project.run("git", "-C", "release", "add", "package.json");
   await project.write({ "package.json": { private: true }, "publisher.npmrc": registry.npmrc });
   return () => stack.disposeAsync();
 });
@@ -29,9 +32,7 @@ const publish = (tag: string, address: string, ...npmArgs: string[]) =>
 const view = (field: string) => project.run("npm", "view", toRegistry, "holdfast", field);
 
 it("publishing fails with a mismatched tag, without a repository URL, or through plain npm publish", async () => {
-  await expect(publish("v99.0.0", REPOSITORY)).rejects.toThrow(
-    `package.json has version ${manifest.version}`,
-  );
+  await expect(publish("v99.0.0", REPOSITORY)).rejects.toThrow(`package.json has version ${VERSION}`);
   await expect(publish(TAG, "")).rejects.toThrow("repository's HTTPS URL");
   await expect(project.run("npm", "publish", "./release", ...asPublisher())).rejects.toThrow(
     "Nothing was published.",
@@ -40,15 +41,15 @@ it("publishing fails with a mismatched tag, without a repository URL, or through
 
 it("publish.mjs points README links at the release tag, and publishes a prerelease as next, not latest", async () => {
   await publish(TAG, `${REPOSITORY}.git`);
-  expect(await project.run("git", "-C", "release", "status", "--porcelain")).toBe("");
+  expect(await project.run("git", "-C", "release", "status", "--porcelain")).toBe("M  package.json\n");
   await project.run("npm", "pkg", "set", "--prefix=release", "version=99.0.0-rc.1");
   // Only the dist-tag matters here, so don't build again.
   await publish("v99.0.0-rc.1", REPOSITORY, "--ignore-scripts");
   expect(await view("dist-tags.next")).toContain("99.0.0-rc.1");
-  expect(await view("dist-tags.latest")).toContain(manifest.version);
+  expect(await view("dist-tags.latest")).toContain(VERSION);
 
   await project.run("npm", "install", toRegistry, "holdfast");
-  expect(await project.run("npx", "--no-install", "holdfast", "--version")).toContain(manifest.version);
+  expect(await project.run("npx", "--no-install", "holdfast", "--version")).toContain(VERSION);
   expect(await view("repository.url")).toContain(`git+${REPOSITORY}.git`);
   const installed = (file: string) =>
     readFileSync(join(project.folder, "node_modules/holdfast", file), "utf8");

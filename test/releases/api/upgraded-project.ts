@@ -32,7 +32,11 @@ export async function upgradedProject(): Promise<{ folder: string } & AsyncDispo
   const aliases = join(folder, "aliases");
   await execute(process.execPath, [join(ROOT, "scripts/package/aliases.ts"), aliases]);
   for (const file of await readdir(aliases)) {
-    const installed = join(folder, "node_modules/@holdfast", file.replace(/^holdfast-|-[\d.]+\.tgz$/g, ""));
+    const installed = join(
+      folder,
+      "node_modules/@holdfast",
+      file.replace(/^holdfast-|-\d+\.\d+\.\d+.*\.tgz$/g, ""),
+    );
     await mkdir(installed, { recursive: true });
     await execute("tar", ["-xzf", join(aliases, file), "--strip-components=1", "-C", installed]);
   }
