@@ -43,17 +43,9 @@ catalog:
   zod: 4.6.7
 # The peer dependencies of `holdfast` are for its users. Workspace packages declare what they need to build and test.
 autoInstallPeers: false
-# Examples depend on `holdfast` by version, as real apps do.
-linkWorkspacePackages: true
 # The scripts pin their own pnpm version. A different version already installed must not try to download it.
 pmOnFail: ignore
 savePrefix: ""
-# For `npm run release`.
-versioning:
-  changelog:
-    storage: repository
-  ignore:
-    - "@holdfast/worker"
 # Tools run on the Node from node-<platform> rather than the system's, so check them against that version.
 nodeVersion: 24.21.0
 # sharp optimizes images, and none of these apps have any.
@@ -96,3 +88,9 @@ allowBuilds:
   # Sends install telemetry to its vendor.
   "@scarf/scarf": false
   msgpackr-extract: false
+# For `npm run release`. Keep this last, because `pnpm lane` moves it here.
+versioning:
+  changelog:
+    storage: repository
+  ignore:
+    - "@holdfast/worker"
