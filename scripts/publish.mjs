@@ -6,7 +6,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { argv, env, exit } from "node:process";
 import { fileURLToPath } from "node:url";
-import { withAbsoluteLinks, withInstallFromNpm } from "./package/adapt-docs-for-npm.mjs";
+import { INSTALL_PAGES, withAbsoluteLinks, withInstallFromNpm } from "./package/adapt-docs-for-npm.mjs";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const manifest = JSON.parse(read("package.json"));
@@ -34,9 +34,9 @@ const links = {
 };
 /** Files that differ on npm. They're restored after publishing. */
 const publishedFiles = {
+  ...Object.fromEntries(INSTALL_PAGES.map((page) => [page, withInstallFromNpm(read(page))])),
   "package.json": `${JSON.stringify({ ...manifest, ...links }, null, 2)}\n`,
   "README.md": withAbsoluteLinks(withInstallFromNpm(read("README.md")), repository, tag),
-  "docs/start/install.md": withInstallFromNpm(read("docs/start/install.md")),
 };
 const originals = Object.fromEntries(Object.keys(publishedFiles).map((file) => [file, read(file)]));
 // Ctrl-C (at the one-time password prompt, for example) stops npm. This process must survive to restore the files.

@@ -4,7 +4,7 @@ on:
   workflow_call:
     inputs:
       no-second-try:
-        description: A test in real time fails at its first failure.
+        description: Don't retry failed real-time tests.
         type: boolean
         default: false
       all-installs:

@@ -1,11 +1,16 @@
 // Adapts the repository's docs for the published package.
 
-const PRE_PUBLISH_BLOCK = /<!-- until published -->[\s\S]*?<!-- end -->/g;
+/** The pages that have `until published` blocks. */
+export const INSTALL_PAGES = ["README.md", "docs/start/install.md", "site/front-page.md"];
+/** The marker can name the command that replaces the block, as in `<!-- until published, then: npm pack holdfast -->`. */
+const PRE_PUBLISH_BLOCK = /<!-- until published(?:, then: (.+?))? -->[\s\S]*?<!-- end -->/g;
 const CODE_OR_LINK = /^(`{3,})[\s\S]*?^\1|(!?)(\[[^\]]*\])\((?!\w+:|#)([^)\s]+)\)/gm;
 
 /** @param {string} page */
 export function withInstallFromNpm(page) {
-  return page.replace(PRE_PUBLISH_BLOCK, "```sh\nnpm install holdfast\n```");
+  return page.replace(PRE_PUBLISH_BLOCK, (_, command = "npm install holdfast") =>
+    ["```sh", command, "```"].join("\n"),
+  );
 }
 
 /**

@@ -3,6 +3,7 @@ import { readFile } from "node:fs/promises";
 import { dirname, join, normalize } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
+import { INSTALL_PAGES, withInstallFromNpm } from "../../scripts/package/adapt-docs-for-npm.mjs";
 import { blocksOf, examplesOf } from "./markdown-code-blocks.ts";
 
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
@@ -47,6 +48,13 @@ it("no page tells readers to install the package from a placeholder URL, or from
   const isPublished = !read("README.md").includes("<!-- until published -->");
   const wrong = isPublished ? /<URL/ : /(?:install|add) holdfast(?!@file)|<URL/;
   expect(pages.filter((page) => wrong.test(read(page)))).toEqual([]);
+});
+
+it("no published page says that the package isn't on npm, or names one version's tarball", () => {
+  const published = (page: string) =>
+    INSTALL_PAGES.includes(page) ? withInstallFromNpm(read(page)) : read(page);
+  const outdated = /until published|on npm yet|\.\.\/holdfast\b|holdfast-\d\S*\.tgz/;
+  expect(pages.filter((page) => outdated.test(published(page)))).toEqual([]);
 });
 
 it("no page has an empty benchmark results block", () => {
