@@ -43,8 +43,8 @@ export function resultTable(result: Result): string {
     ),
     row("overlaps", `${overlaps}`, "", overlaps === 0),
     row(
-      "fences",
-      fencesIncrease ? "rising" : "NOT rising",
+      "fencing tokens",
+      fencesIncrease ? "increase" : "FAILED",
       "each token must exceed all earlier ones",
       fencesIncrease,
     ),
@@ -60,12 +60,12 @@ export function resultTable(result: Result): string {
       formatByTransport(perGrant(requests - sdkRequests, http), perGrant(sdkRequests, sdk)),
     ),
     row(
-      "  SDK, later turns",
+      "  SDK, later waits",
       sdkRequestsByTurn.later.toFixed(1),
       `${sdkRequestsByTurn.first.toFixed(1)} for the first wait, including its stream`,
     ),
-    row("commands billed", perGrant(billedCommands, grants), "per grant on Upstash, including history"),
-    row("median hand-over", formatMs(median(handovers)), "from one holder's release to the next holder"),
+    row("billed commands", perGrant(billedCommands, grants), "per grant on Upstash, including history"),
+    row("median handoff", formatMs(median(handovers)), "from one holder's release to the next holder"),
     row("median wait", medianWait(grants), formatByTransport(medianWait(http), medianWait(sdk))),
   ].join("\n");
 }
@@ -141,11 +141,11 @@ import { createLocks, restStore } from "holdfast";
 const store = restStore({ url: "${gatewayUrl}", token: "${token}" });
 const [ours, theirs] = [createLocks({ store }), createLocks({ store })];
 await ours.request("invoice:42", async (lease) => {
-  console.log("ours, with fence", lease.fence);
+  console.log("ours, with fencing token", lease.fence);
   console.log("theirs meanwhile:", await theirs.tryAcquire("invoice:42"));
 });
 const fence = await theirs.request("invoice:42", (lease) => lease.fence);
-console.log("theirs afterward, with fence", fence);
+console.log("theirs afterward, with fencing token", fence);
 END`;
 }
 

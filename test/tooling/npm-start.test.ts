@@ -40,7 +40,7 @@ describe("npm start in a fresh clone", { timeout: LIMIT_MS, skip }, () => {
     for (const line of [
       /grants +40 of 40 +20 over HTTP, 20 with the SDK/,
       /overlaps +0\n/,
-      /fences +rising/,
+      /fencing tokens +increase/,
       /counter +40 of 40/,
       /requests per grant +\d+\.\d +\d+\.\d over HTTP, \d+\.\d with the SDK/,
       /median wait +[\d,]+ ms/,
@@ -62,7 +62,7 @@ describe("npm start in a fresh clone", { timeout: LIMIT_MS, skip }, () => {
     expect(JSON.parse(await paste(again))).toMatchObject({ status: 409, code: "held" });
     for (let times = 1; times <= 2; times++)
       expect(await paste(snippet)).toMatch(
-        /^ours, with fence \d+\ntheirs meanwhile: null\ntheirs afterward, with fence \d+\n$/,
+        /^ours, with fencing token \d+\ntheirs meanwhile: null\ntheirs afterward, with fencing token \d+\n$/,
       );
 
     run.signalGroup("SIGINT");
