@@ -37,7 +37,7 @@ export interface GuardStore extends Store {
 }
 
 export function guardCommand(store: Store): GuardCommand {
-  if ("guardCommand" in store) return (store as GuardStore).guardCommand(store);
+  if (("guardCommand" satisfies keyof GuardStore) in store) return (store as GuardStore).guardCommand(store);
   return async ({ key, fenceKey, keepMs, fence, writer, number, action }, options) => {
     const [value, ttlMs = 0] = action.type === "set" ? [action.value, action.ttlMs] : [""];
     const args = [fence, writer, number, keepMs, action.type, value, ttlMs].map(String);

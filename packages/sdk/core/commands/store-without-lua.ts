@@ -23,5 +23,5 @@ export interface CommandStore extends Store {
 }
 
 export function isCommandStore(store: Store): store is CommandStore {
-  return "lockCommands" in store;
+  return ("lockCommands" satisfies keyof CommandStore) in store;
 }

@@ -22,12 +22,15 @@ import {
  * store from an older copy of this package may support neither.
  */
 export function supportsCombinedJobCommands(store: Store): boolean {
-  return "carriedJobCommands" in store || !(isCronStore(store) || isCommandStore(store));
+  return (
+    ("carriedJobCommands" satisfies keyof CombinedJobStore) in store ||
+    !(isCronStore(store) || isCommandStore(store))
+  );
 }
 
 /** Job commands that piggyback on acquiring and releasing the lock. Check `supportsCombinedJobCommands` first. */
 export function combinedJobCommands(store: Store, namespace: string, emit: Emit): CombinedJobCommands {
-  if ("carriedJobCommands" in store) {
+  if (("carriedJobCommands" satisfies keyof CombinedJobStore) in store) {
     const storeCombinedCommands = (store as CombinedJobStore).carriedJobCommands(store, namespace);
     return {
       ...storeCombinedCommands,

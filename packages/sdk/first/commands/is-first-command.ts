@@ -19,7 +19,8 @@ export interface FirstStore extends Store {
 }
 
 export function firstCommand(store: Store, namespace: string): FirstCommand {
-  if ("firstCommand" in store) return (store as FirstStore).firstCommand(store, namespace);
+  if (("firstCommand" satisfies keyof FirstStore) in store)
+    return (store as FirstStore).firstCommand(store, namespace);
   return async ({ key, callId, forMs }, options) => {
     const reply = await store.run(firstScript, [firstKey(namespace, key)], [callId, String(forMs)], options);
     // Don't mistake an unexpected reply for a duplicate, which would skip the work.

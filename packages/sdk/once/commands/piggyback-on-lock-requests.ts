@@ -62,7 +62,8 @@ export interface OnceStore extends Store {
 
 /** The `once` commands that piggyback on acquire and release. `createKeyCommands` has the standalone ones. */
 export function onceCommands(store: Store, namespace: string, emit: Emit): OnceCommands {
-  if ("onceCommands" in store) return (store as OnceStore).onceCommands(store, namespace);
+  if (("onceCommands" satisfies keyof OnceStore) in store)
+    return (store as OnceStore).onceCommands(store, namespace);
   const piggybackRunner = createPiggybackRunner(store, namespace, emit);
   return {
     async acquireAndBegin(request, ...acquireArgs) {

@@ -21,5 +21,5 @@ export interface CronStoreCommands extends Required<Omit<CronCommands, "reopen">
 }
 
 export function isCronStore(store: Store): store is CronStore {
-  return "cronCommands" in store;
+  return ("cronCommands" satisfies keyof CronStore) in store;
 }
