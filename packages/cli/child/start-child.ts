@@ -68,7 +68,7 @@ export async function startChild(
   };
 }
 
-/** Signals a process, or a process group if `target` is negative. */
+/** Signals a process, or a process group if `pidOrGroupId` is negative. */
 export function sendSignal(pidOrGroupId: number, signal: NodeJS.Signals): void {
   try {
     process.kill(pidOrGroupId, signal);

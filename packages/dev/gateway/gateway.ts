@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { createServer, type Server } from "node:http";
 import type { AddressInfo } from "node:net";
 import { toPlainValue } from "./encode-reply.ts";
-import { Engine } from "./engine/redis-backend.ts";
+import { Engine } from "./engine/engine.ts";
 import { CommandExecutor, readServerInfo } from "./execution/command-executor.ts";
 import { type FaultControl, FaultRegistry } from "./execution/fault-registry.ts";
 import { type MeterReading, UsageMeter } from "./execution/usage-meter.ts";

@@ -10,7 +10,7 @@ import type { Transport } from "./transport/transport.ts";
  * @param page - `persisted` is true if the page may be restored later. `isLeft` is true if the worker must stop
  * requesting locks for now.
  */
-export type WatchedWorker = (page: {
+export type WorkerUnloadHandler = (page: {
   readonly persisted: boolean;
   readonly isLeft: boolean;
 }) => readonly OpenAttempt[];
@@ -23,10 +23,11 @@ export interface ClientInternals {
   isClosed(): boolean;
   /** Calls `listener` when the client is closed, after its leases were marked as lost. */
   onClose(listener: () => void): void;
-  readonly workers: Set<WatchedWorker>;
+  readonly workers: Set<WorkerUnloadHandler>;
+  /** Asks the service to end these attempts, giving up their leases and queue positions. */
   send(openAttempts: readonly OpenAttempt[]): Promise<void>;
   /** Prefetches the token, because there's no time when the page unloads. */
-  prepare(): void;
+  prefetchToken(): void;
   /** Resolves to true on success. */
   replaceToken(): Promise<boolean>;
   /** Returns an unsubscribe function. */

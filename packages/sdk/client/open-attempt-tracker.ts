@@ -1,5 +1,5 @@
 import type { AttemptTerms, Claim, Target } from "../core/commands/acquire-attempt-fields.ts";
-import { groupBy } from "../core/commands/cluster-slots.ts";
+import { groupBy } from "../core/group-by.ts";
 import type { Clock } from "../core/index.ts";
 import { countBytes, releaseCalls, withdrawCalls } from "./transport/build-requests.ts";
 import type { ServiceCall } from "./transport/transport.ts";
@@ -25,7 +25,7 @@ export interface AttemptListener {
   onPlace?(position: QueuePosition): void;
   /** Called when retrying a request that has failed more than once. */
   onNoResponse?(): void;
-  /** Called when an extend request is sent. `extended` rejects if it fails. */
+  /** Called when an extend request is sent. `extendPromise` rejects if it fails. */
   onExtending?(extendPromise: Promise<unknown>): void;
 }
 

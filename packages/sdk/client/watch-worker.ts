@@ -1,7 +1,7 @@
 import { invalid } from "../core/errors.ts";
 import type { Clock } from "../core/index.ts";
 import type { Client } from "./client-interface.ts";
-import { clientInternals, type WatchedWorker } from "./client-internals.ts";
+import { clientInternals, type WorkerUnloadHandler } from "./client-internals.ts";
 import type { OpenAttempt, OpenAttemptListener } from "./open-attempt-tracker.ts";
 import type { PagehidePause } from "./page/pause-after-pagehide.ts";
 
@@ -101,7 +101,7 @@ export function watchWorker(client: Client): MessagePort {
 
   const post = (message: MessageToWorker) => port1.postMessage(message);
   const onShow = () => post({ isLeft: false });
-  const onPageUnload: WatchedWorker = ({ persisted, isLeft }) => {
+  const onPageUnload: WorkerUnloadHandler = ({ persisted, isLeft }) => {
     post({ lost: true, isLeft });
     // Listen for `pageshow` directly, because the page's client may close before the page is restored.
     if (isLeft) addEventListener("pageshow", onShow, { once: true });
@@ -121,7 +121,7 @@ export function watchWorker(client: Client): MessagePort {
     if (openAttempts.size === 0) internals.workers.delete(onPageUnload);
   };
   port1.onmessage = ({ data }: MessageEvent<MessageFromWorker>) => {
-    internals.prepare();
+    internals.prefetchToken();
     if ("watch" in data)
       void navigator.locks.request(data.watch, () => {
         hasWorkerEnded = true;

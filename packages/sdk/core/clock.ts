@@ -1,6 +1,6 @@
 import { onAbort } from "./abort-signals.ts";
 import { invalid } from "./errors.ts";
-import { isPage, PageTimer } from "./hidden-tab-timer.ts";
+import { HiddenTabTimer, isPage } from "./hidden-tab-timer.ts";
 
 /**
  * A source of time and randomness that tests and simulations can replace. The built-in clock uses `performance`,
@@ -23,9 +23,9 @@ export interface Clock {
 export const systemClock: Clock = {
   now: () => (globalThis.performance ?? rejectOldRuntime()).now(),
   wall: () => Date.now(),
-  setTimeout: (fn, ms) => (isPage() ? new PageTimer(fn, ms) : setTimeout(fn, ms)),
+  setTimeout: (fn, ms) => (isPage() ? new HiddenTabTimer(fn, ms) : setTimeout(fn, ms)),
   clearTimeout: (handle) =>
-    handle instanceof PageTimer ? handle.clear() : clearTimeout(handle as ReturnType<typeof setTimeout>),
+    handle instanceof HiddenTabTimer ? handle.clear() : clearTimeout(handle as ReturnType<typeof setTimeout>),
   randomBytes: pooledRandomBytes,
 };
 

@@ -5,7 +5,6 @@ import {
   createClientContext,
   type LocksOptions,
 } from "./calls/client-context.ts";
-import { randomToken } from "./commands/acquire-attempt-fields.ts";
 import type { Connection } from "./commands/lock-client-connection.ts";
 import { lockCommands } from "./commands/lock-scripts.ts";
 import { latchChannel } from "./commands/notification-channels.ts";
@@ -36,6 +35,7 @@ import { type AdoptOptions, adoptLease } from "./lease/adopt-serialized-lease.ts
 import type { Lease } from "./lease/lease.ts";
 import { checkName } from "./lock-names-and-keys.ts";
 import { WakeUpStream } from "./queue/wake-up-stream.ts";
+import { randomToken } from "./random-token.ts";
 import { perRequest } from "./request-scope.ts";
 import { checkKnown, checkWhole } from "./validate-arguments.ts";
 

@@ -7,7 +7,7 @@ export function isPage(): boolean {
  * In hidden tabs, Chromium throttles chained timers, such as renewals, to once a minute. This timer breaks the chain by
  * running its callback from a message event, so it's at most a second late.
  */
-export class PageTimer {
+export class HiddenTabTimer {
   readonly #handle: ReturnType<typeof setTimeout>;
   #isCleared = false;
 

@@ -1,6 +1,6 @@
 import { MIN_TTL_MS } from "../core/argument-limits.ts";
-import { randomToken } from "../core/commands/acquire-attempt-fields.ts";
 import { invalid } from "../core/errors.ts";
+import { randomToken } from "../core/random-token.ts";
 import { chooseStore, STORE_OPTION_NAMES, type StoreOption } from "../core/store/choose-store.ts";
 import { chooseNamespace } from "../core/store/namespace.ts";
 import { defaultClock } from "../core/store/shared-clock.ts";

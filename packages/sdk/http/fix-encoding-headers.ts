@@ -1,4 +1,5 @@
-import { copyResponse, mayBeDecoded, partsToCopy } from "../core/calls/detect-decompressed-body.ts";
+import { copyResponse } from "../core/calls/copy-response.ts";
+import { mayBeDecoded, partsToCopy } from "../core/calls/detect-decompressed-body.ts";
 import { isResponse } from "../runs/results/classify-response.ts";
 import { cloneAndRetain } from "../runs/results/clone-request-or-response.ts";
 

@@ -1,7 +1,7 @@
 import { elapsedMs, instant } from "../core/clock.ts";
-import { randomToken } from "../core/commands/acquire-attempt-fields.ts";
 import type { Lease } from "../core/index.ts";
 import { releaseAfterCallback } from "../core/lease/held-lease.ts";
+import { randomToken } from "../core/random-token.ts";
 import { beginWithAcquire, finishWithRelease } from "../runs/attempt/piggyback-on-lock.ts";
 import { createFinishSender, type SendFinish } from "../runs/attempt/record-outcome.ts";
 import { startRetryWindow } from "../runs/attempt/retry-window.ts";

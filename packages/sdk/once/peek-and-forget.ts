@@ -1,5 +1,5 @@
-import { randomToken } from "../core/commands/acquire-attempt-fields.ts";
 import { HoldfastError, invalid, withLockNames } from "../core/errors.ts";
+import { randomToken } from "../core/random-token.ts";
 import { checkKnown } from "../core/validate-arguments.ts";
 import type { TaskContext } from "../runs/client-context.ts";
 import { taskLock } from "../runs/commands/redis-key-names.ts";

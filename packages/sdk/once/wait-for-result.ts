@@ -1,7 +1,7 @@
 import { type Clock, elapsedMs, instant, raceTimeout, randomFraction, sleep } from "../core/clock.ts";
-import { randomToken } from "../core/commands/acquire-attempt-fields.ts";
 import { LockTimeoutError } from "../core/index.ts";
 import { WakeUpStream } from "../core/queue/wake-up-stream.ts";
+import { randomToken } from "../core/random-token.ts";
 import { perRequest } from "../core/request-scope.ts";
 import type { Subscribe } from "../core/store/store.ts";
 import { onceChannel } from "../runs/commands/redis-key-names.ts";
@@ -47,6 +47,7 @@ export function createWaiterFactory(
       clock,
       getStreams(),
       oncePlan,
+      // Leave one request for opening the event stream.
       Math.floor((oncePlan.budget.waiting - 1) / requestsPerTry),
     );
 }
@@ -73,7 +74,7 @@ function createResultWaiter(
     return Math.min(firstMs * factor ** attemptIndex, maxMs) * (0.75 + randomFraction(clock) / 4);
   }
 
-  function pollDelayMs({ isRunning, freeInMs }: Busy): number {
+  function nextPollDelayMs({ isRunning, freeInMs }: Busy): number {
     const intervalMs = backoffMs(
       wasListening && isRunning ? LISTENING_BACKOFF : POLLING_BACKOFF,
       pollCount++,
@@ -127,7 +128,7 @@ function createResultWaiter(
       // If the stream opened after the latest try, the attempt may have ended in between without a notification.
       const mayHaveMissedNotification = wakeUps.open && !wasListening;
       if (!mayHaveMissedNotification)
-        await awaitNotification(inbox, Math.min(pollDelayMs(busyResult), remainingWaitMs()));
+        await awaitNotification(inbox, Math.min(nextPollDelayMs(busyResult), remainingWaitMs()));
       signal?.throwIfAborted();
       wasListening = wakeUps.open;
       triesLeft--;

@@ -27,7 +27,7 @@ export const TASK_LIMITS = {
   runs: { min: 1, max: 200 },
 } as const;
 
-/** @throws HoldfastError `invalid-argument` unless the value is a string of 1 to `max` UTF-16 code units. */
+/** @throws HoldfastError `invalid-argument` unless the value is a string of 1 to `maxLength` UTF-16 code units. */
 export function checkText(label: string, value: unknown, maxLength: number): string {
   if (typeof value !== "string" || value.length === 0 || value.length > maxLength)
     throw invalid(`${label} must be a string of 1 to ${maxLength} UTF-16 code units.`);

@@ -4,7 +4,7 @@ import type { MiddlewareHandler } from "hono";
 import { type FieldError, LIMITS } from "../protocol/index.ts";
 import { misconfigured, Problem, validationProblem } from "./problem-response.ts";
 
-/** Validation errors name fields but never echo values, which may be secret. */
+// Validation errors name fields but never echo values, which may be secret.
 
 /** A missing body is treated as `{}`. */
 export async function readBody<T extends z.ZodType>(request: Request, schema: T): Promise<z.output<T>> {

@@ -12,7 +12,7 @@ export interface Item {
   readonly ordered: Promise<void>;
 }
 
-/** @param order - This item's order number, starting at 1. */
+/** @param orderNumber - This item's order number, starting at 1. */
 export type Responder = (response: ServerResponse, orderNumber: number) => unknown;
 
 export interface Shop extends RunningServer {

@@ -30,7 +30,7 @@ const extend = (_: LockClients, __: Locks, lease: Lease) => lease.extend(TTL_MS 
 
 /**
  * Adds `holderCount` other holders, then acquires the lock for the client, then queues a waiter for each weight in
- * `waiting`.
+ * `waiterWeights`.
  */
 function heldByClient(weight: number, holderCount: number, ...waiterWeights: number[]): Scenario["before"] {
   return async (clients, client) => {

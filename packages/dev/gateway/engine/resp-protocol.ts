@@ -41,7 +41,7 @@ export class ReplyReader {
     this.#bufferedBytes = unreadBytes.length;
   }
 
-  /** Reads the part that starts at `at`, and returns where the next one starts. */
+  /** Reads the part that starts at `offset`, and returns where the next one starts. */
   #readElement(bytes: Buffer, offset: number): number {
     const lineEnd = bytes.indexOf(CR, offset);
     if (lineEnd === -1 || lineEnd + 1 === bytes.length)

@@ -5,7 +5,7 @@ import {
   findCommandRejection,
   readCommandTable,
 } from "../engine/command-table.ts";
-import type { CommandEngine } from "../engine/redis-backend.ts";
+import type { CommandEngine } from "../engine/engine.ts";
 import type { CommandRunner } from "../engine/redis-connection.ts";
 import type { TokenAccess } from "../options.ts";
 import {

@@ -1,5 +1,5 @@
 import type { Reply } from "../encode-reply.ts";
-import type { Engine } from "../engine/redis-backend.ts";
+import type { Engine } from "../engine/engine.ts";
 import type { CommandArgument } from "../engine/redis-connection.ts";
 
 /** Client usage since the gateway started or the meter was last reset. */

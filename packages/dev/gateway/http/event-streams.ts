@@ -4,7 +4,7 @@ import type { GatewayResponse, Reply } from "../encode-reply.ts";
 import { ErrorReply } from "../engine/redis-connection.ts";
 import type { FaultRequest } from "../execution/fault-registry.ts";
 import { runWithFaults } from "../execution/inject-fault.ts";
-import { RequestProblem } from "./http-error.ts";
+import { HttpError } from "./http-error.ts";
 import { decodeSegment } from "./parse-request.ts";
 import {
   type AuthorizedContext,
@@ -28,7 +28,7 @@ const acceptsEventStream = (acceptHeader: string | undefined): boolean =>
 /** The rest of the path is the channel name, including slashes, because clients don't encode it. */
 const parseChannel = (segments: readonly string[]): string => {
   const channel = segments.map(decodeSegment).join("/");
-  if (channel === "") throw new RequestProblem("ERR the channel is missing: use /subscribe/<channel>");
+  if (channel === "") throw new HttpError("ERR the channel is missing: use /subscribe/<channel>");
   return channel;
 };
 
@@ -49,11 +49,9 @@ export const serveStream = async (
   const { access, incoming, outgoing, target } = context;
   meter.used.commands++;
   if (!acceptsEventStream(incoming.headers.accept))
-    throw new RequestProblem("ERR this endpoint requires the header Accept: text/event-stream");
+    throw new HttpError("ERR this endpoint requires the header Accept: text/event-stream");
   if (command[0] === "MONITOR" && access !== "full")
-    throw new RequestProblem(
-      "NOPERM this user has no permissions to run the 'monitor' command or its subcommand",
-    );
+    throw new HttpError("NOPERM this user has no permissions to run the 'monitor' command or its subcommand");
   const request = { path: `/${target.segments.join("/")}`, commands: [[...command]] };
   const matchedFaults = faults.take(() => request, true);
   const cutStreamFault = matchedFaults.find(({ action }) => action === "cut-stream");
@@ -148,6 +146,6 @@ const openEventStream = async (
   } catch (error) {
     connection.close();
     // The Redis user may lack permission for the channel.
-    throw error instanceof ErrorReply ? new RequestProblem(error.message) : error;
+    throw error instanceof ErrorReply ? new HttpError(error.message) : error;
   }
 };

@@ -3,7 +3,7 @@ import { isLosslessNumber, parse } from "lossless-json";
 import type { RequestKind } from "../encode-reply.ts";
 import { type Command, createCommand } from "../engine/command-table.ts";
 import type { CommandArgument } from "../engine/redis-connection.ts";
-import { RequestProblem } from "./http-error.ts";
+import { HttpError } from "./http-error.ts";
 
 /** Returns an argument as the client wrote it. Parsing 12345678901234567890 or 1.10 as a number would change it. */
 const toArgument = (jsonValue: unknown): string => {
@@ -16,9 +16,7 @@ const toArgument = (jsonValue: unknown): string => {
       if (isLosslessNumber(jsonValue)) return jsonValue.toString();
       // Clients send null as the string "null", and undefined as a JSON null. Treat both as "null".
       if (jsonValue === null) return "null";
-      throw new RequestProblem(
-        "ERR failed to parse command: arguments must be strings, numbers, or booleans",
-      );
+      throw new HttpError("ERR failed to parse command: arguments must be strings, numbers, or booleans");
   }
 };
 
@@ -28,7 +26,7 @@ const readJson = (text: string): unknown => {
     const jsonValue: unknown = JSON.parse(text);
     return containsNumber(jsonValue) ? parse(text) : jsonValue;
   } catch {
-    throw new RequestProblem("ERR failed to parse request body: it is not valid JSON");
+    throw new HttpError("ERR failed to parse request body: it is not valid JSON");
   }
 };
 
@@ -37,16 +35,16 @@ const containsNumber = (jsonValue: unknown): boolean =>
 
 const readCommand = (jsonValue: unknown): Command => {
   if (!Array.isArray(jsonValue)) {
-    throw new RequestProblem("ERR failed to parse command: a command must be a JSON array of strings");
+    throw new HttpError("ERR failed to parse command: a command must be a JSON array of strings");
   }
-  if (jsonValue.length === 0) throw new RequestProblem("ERR empty command");
+  if (jsonValue.length === 0) throw new HttpError("ERR empty command");
   return createCommand(jsonValue.map(toArgument));
 };
 
 const commandsFromBody = (body: CommandArgument): Command[] => {
   const parsedBody = readJson(body.toString());
   if (!Array.isArray(parsedBody)) {
-    throw new RequestProblem("ERR failed to parse request body: expected an array of commands");
+    throw new HttpError("ERR failed to parse request body: expected an array of commands");
   }
   return parsedBody.map(readCommand);
 };
@@ -58,7 +56,7 @@ const MAX_DISCARDED_BYTES = 64 * 1_048_576;
  * Reads a request body. An oversized body is still read to the end and discarded, because clients only read the
  * response after sending everything. If we stopped reading, they would report a broken connection and retry.
  *
- * @throws RequestProblem 400 with the limit in its message.
+ * @throws HttpError 400 with the limit in its message.
  */
 export const readBody = (incoming: IncomingMessage, maxBytes: number): Promise<Buffer> =>
   new Promise((resolve, reject) => {
@@ -74,12 +72,12 @@ export const readBody = (incoming: IncomingMessage, maxBytes: number): Promise<B
       if (bodyBytes <= maxBytes) resolve(chunks.length === 1 ? (chunks[0] as Buffer) : Buffer.concat(chunks));
       else {
         const sizeDetails = `Limit: ${maxBytes} bytes, Actual: ${bodyBytes} bytes`;
-        reject(new RequestProblem(`ERR max request size exceeded. ${sizeDetails}`));
+        reject(new HttpError(`ERR max request size exceeded. ${sizeDetails}`));
       }
     });
     // Stop waiting if the client disconnects mid-body. The error is never sent, because the client is gone.
     incoming.once("close", () => {
-      if (!incoming.readableEnded) reject(new RequestProblem("ERR the request body was truncated"));
+      if (!incoming.readableEnded) reject(new HttpError("ERR the request body was truncated"));
     });
   });
 
@@ -115,12 +113,12 @@ export const parseRequestUrl = (rawUrl: string): ParsedRequestUrl => {
   };
 };
 
-/** Returns a string for valid UTF-8, or else raw bytes. @throws RequestProblem for invalid percent-encoding. */
+/** Returns a string for valid UTF-8, or else raw bytes. @throws HttpError for invalid percent-encoding. */
 export const decodeSegment = (segment: string): CommandArgument => {
   try {
     return decodeURIComponent(segment);
   } catch {
-    if (/%(?![\da-f]{2})/i.test(segment)) throw new RequestProblem("ERR failed to decode the request path");
+    if (/%(?![\da-f]{2})/i.test(segment)) throw new HttpError("ERR failed to decode the request path");
     const bytes = segment.replace(/%(..)/g, (_, hex: string) =>
       String.fromCharCode(Number.parseInt(hex, 16)),
     );
@@ -136,7 +134,7 @@ const commandFromUrl = (requestUrl: ParsedRequestUrl, body: CommandArgument = ""
   return createCommand(args);
 };
 
-/** Returns a request's commands. GET bodies are ignored. @throws RequestProblem if there are no commands. */
+/** Returns a request's commands. GET bodies are ignored. @throws HttpError if there are no commands. */
 export const readCommands = (
   requestUrl: ParsedRequestUrl,
   body: CommandArgument | undefined,

@@ -3,13 +3,13 @@ import { once } from "node:events";
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:http";
 import { setTimeout as delay } from "node:timers/promises";
 import { errorBody, type GatewayResponse, JSON_HEADERS } from "../encode-reply.ts";
-import type { Engine } from "../engine/redis-backend.ts";
+import type { Engine } from "../engine/engine.ts";
 import type { CommandExecutor } from "../execution/command-executor.ts";
 import type { FaultRegistry } from "../execution/fault-registry.ts";
 import type { FaultTransport } from "../execution/inject-fault.ts";
 import type { UsageMeter } from "../execution/usage-meter.ts";
 import type { GatewayToken, TokenAccess } from "../options.ts";
-import { RequestProblem } from "./http-error.ts";
+import { HttpError } from "./http-error.ts";
 import type { ParsedRequestUrl } from "./parse-request.ts";
 
 export interface GatewayDeps {
@@ -64,10 +64,9 @@ export const authorize = async (
 ): Promise<AuthorizedContext> => {
   meter.used.requests++;
   if (faults.requestMs > 0) await delay(faults.requestMs, undefined, { signal: closeSignal });
-  if (!ALLOWED_METHODS.has(context.incoming.method ?? ""))
-    throw new RequestProblem("ERR method not allowed", 405);
+  if (!ALLOWED_METHODS.has(context.incoming.method ?? "")) throw new HttpError("ERR method not allowed", 405);
   const access = checkToken(context.incoming.headers.authorization, context.target.token);
-  if (access === undefined) throw new RequestProblem("Unauthorized", 401);
+  if (access === undefined) throw new HttpError("Unauthorized", 401);
   return { ...context, access };
 };
 

@@ -12,7 +12,7 @@ import { EngineUnavailableError } from "../engine/redis-connection.ts";
 import type { Fault } from "../execution/fault-registry.ts";
 import { runWithFaults } from "../execution/inject-fault.ts";
 import { parseStreamCommand, serveStream } from "./event-streams.ts";
-import { RequestProblem } from "./http-error.ts";
+import { HttpError } from "./http-error.ts";
 import { parseRequestUrl, readBody, readCommands } from "./parse-request.ts";
 import {
   type AuthorizedContext,
@@ -27,7 +27,7 @@ import {
 
 const errorResponse = (error: unknown): GatewayResponse => {
   let [status, text] = [500, "ERR internal gateway error"];
-  if (error instanceof RequestProblem) [status, text] = [error.status, error.message];
+  if (error instanceof HttpError) [status, text] = [error.status, error.message];
   if (error instanceof EngineUnavailableError) [status, text] = [503, `ERR ${error.message}`];
   return { status, body: errorBody(text), headers: JSON_HEADERS };
 };
@@ -114,11 +114,11 @@ const handleAdmin = async (
   context: RequestContext,
 ): Promise<GatewayResponse> => {
   if (!checkAdminToken)
-    throw new RequestProblem("ERR /admin is disabled: start the gateway with an admin token", 404);
-  if (!checkAdminToken(context.incoming.headers.authorization)) throw new RequestProblem("Unauthorized", 401);
+    throw new HttpError("ERR /admin is disabled: start the gateway with an admin token", 404);
+  if (!checkAdminToken(context.incoming.headers.authorization)) throw new HttpError("Unauthorized", 401);
   const path = context.target.segments.slice(1).join("/");
   if (path === "faults" && !faults.isEnabled)
-    throw new RequestProblem(
+    throw new HttpError(
       "ERR fault injection is disabled: start the gateway with --faults or faults: true",
       404,
     );
@@ -132,10 +132,10 @@ const handleAdmin = async (
       faults.inject(readFault(JSON.parse(body.toString()) as FaultBody));
     } catch (error) {
       const errorMessage = error instanceof TypeError ? error.message : "the fault is not valid JSON";
-      throw new RequestProblem(`ERR ${errorMessage}`);
+      throw new HttpError(`ERR ${errorMessage}`);
     }
   } else if (route !== "GET meter" && route !== "GET faults")
-    throw new RequestProblem("ERR no such admin path", 404);
+    throw new HttpError("ERR no such admin path", 404);
   const { injected, lastScript } = faults;
   const result = path === "meter" ? await meter.read() : { injected, lastScript };
   return { status: 200, body: JSON.stringify(result), headers: JSON_HEADERS };
@@ -145,12 +145,10 @@ const readReplyFormat = ({ incoming: { headers } }: AuthorizedContext): ReplyFor
   const format = String(headers["upstash-response-format"] ?? "json").toLowerCase();
   const isBase64 = String(headers["upstash-encoding"]).toLowerCase() === "base64";
   if (format !== "json" && format !== "resp2") {
-    throw new RequestProblem("ERR Upstash-Response-Format must be json or resp2");
+    throw new HttpError("ERR Upstash-Response-Format must be json or resp2");
   }
   if (format === "resp2" && isBase64) {
-    throw new RequestProblem(
-      "ERR Upstash-Encoding: base64 cannot be used with Upstash-Response-Format: resp2",
-    );
+    throw new HttpError("ERR Upstash-Encoding: base64 cannot be used with Upstash-Response-Format: resp2");
   }
   return { resp2: format === "resp2", encoding: isBase64 ? "base64" : "utf8" };
 };

@@ -1,5 +1,5 @@
 import type { Command } from "../engine/command-table.ts";
-import type { CommandEngine } from "../engine/redis-backend.ts";
+import type { CommandEngine } from "../engine/engine.ts";
 import type { CommandArgument, CommandRunner } from "../engine/redis-connection.ts";
 import { type PreparedCommand, setInLruCache, sha1 } from "./emulate-key-locking-flag.ts";
 import {

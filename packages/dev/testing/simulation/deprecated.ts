@@ -1,7 +1,7 @@
 import { buildResponse, errorBody, type Reply } from "../../gateway/encode-reply.ts";
 import type { CommandTable } from "../../gateway/engine/command-table.ts";
 import type { CommandArgument } from "../../gateway/engine/redis-connection.ts";
-import { RequestProblem } from "../../gateway/http/http-error.ts";
+import { HttpError } from "../../gateway/http/http-error.ts";
 import { parseRequestUrl, readCommands } from "../../gateway/http/parse-request.ts";
 import { KeyLockingEmulator, sha1 } from "../../gateway/scripts/emulate-key-locking-flag.ts";
 import type { FindScriptFault } from "../../gateway/scripts/fault-injector.ts";
@@ -87,7 +87,7 @@ export function createCarryOut({
       const response = buildResponse(kind, replies, { resp2: false, encoding });
       return { status: response.status, body: String(response.body) };
     } catch (error) {
-      if (!(error instanceof RequestProblem)) throw error;
+      if (!(error instanceof HttpError)) throw error;
       return { status: error.status, body: errorBody(error.message) };
     }
   }

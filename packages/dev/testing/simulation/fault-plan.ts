@@ -57,6 +57,7 @@ export function planFaults({
   for (const kind of Object.keys(DISASTERS) as Disaster[]) {
     const faultCount = random.whole(1, MAX_FAULTS_PER_KIND);
     for (let i = 0; i < MAX_FAULTS_PER_KIND; i++) {
+      // Draw first, so disabling one fault doesn't shift the others.
       const faultTimeMs = random.between(0, faultsMs);
       const clientRoll = random.between(0, 1);
       const stallDurationMs = random.magnitude(20, MAX_STALL_MS);
@@ -76,6 +77,8 @@ export function planFaults({
       const injectServerFault = (applyFault: (server: SimulatedServer) => void, durationMs?: number) => {
         if (server && injector.inject(kind, faultId, undefined, durationMs)) applyFault(server);
       };
+      const freezeClient = ({ clockStops }: { clockStops: boolean }) =>
+        injectClientFault(({ machine }) => machine.freeze(stallDurationMs, clockStops), stallDurationMs);
       const faultActions: Record<Disaster, () => void> = {
         "cut-stream": () => injectClientFault(createStreamFault("cut")),
         "stall-stream": () => injectClientFault(createStreamFault("stall")),
@@ -83,10 +86,8 @@ export function planFaults({
           injectClientFault(({ networks }) => {
             for (const network of networks) network.partition(stallDurationMs);
           }, stallDurationMs),
-        freeze: () =>
-          injectClientFault(({ machine }) => machine.freeze(stallDurationMs, false), stallDurationMs),
-        suspend: () =>
-          injectClientFault(({ machine }) => machine.freeze(stallDurationMs, true), stallDurationMs),
+        freeze: () => freezeClient({ clockStops: false }),
+        suspend: () => freezeClient({ clockStops: true }),
         kill: () => {
           const liveClients = [...clients.values()].filter(({ machine }) => machine.state !== "dead");
           if (liveClients.length > 1)

@@ -1,7 +1,7 @@
 import { buildResponse, errorBody, type Reply, toPlainValue } from "../../gateway/encode-reply.ts";
-import type { CommandEngine } from "../../gateway/engine/redis-backend.ts";
+import type { CommandEngine } from "../../gateway/engine/engine.ts";
 import { CommandExecutor, readServerInfo } from "../../gateway/execution/command-executor.ts";
-import { RequestProblem } from "../../gateway/http/http-error.ts";
+import { HttpError } from "../../gateway/http/http-error.ts";
 import { parseRequestUrl, readCommands } from "../../gateway/http/parse-request.ts";
 import type { FindScriptFault } from "../../gateway/scripts/fault-injector.ts";
 import type { BufferedRequest } from "../buffer-fetch-request.ts";
@@ -105,7 +105,7 @@ interface KeySnapshot {
 
 let serverInfoPromise: ReturnType<typeof readServerInfo> | undefined;
 
-/** @param clock default: the true time. */
+/** The server's clock defaults to the true time. */
 export async function startServer(
   time: Pick<VirtualTime, "nowMs" | "at" | "entered">,
   { skewMs, rate }: ServerClock = { skewMs: 0, rate: 1 },
@@ -215,7 +215,7 @@ export async function startServer(
         const response = buildResponse(kind, repliesOrError, { resp2: false, encoding });
         return { status: response.status, body: String(response.body) };
       } catch (error) {
-        if (!(error instanceof RequestProblem)) throw error;
+        if (!(error instanceof HttpError)) throw error;
         return { status: error.status, body: errorBody(error.message) };
       }
     },

@@ -27,10 +27,10 @@ const MEMORY_BUDGET_BYTES = { large: 40 * MB, short: 46 * MB, shortAndUnclaimed:
  */
 const STOP_COUNTING_AFTER_MS = 30_000;
 
-const bufferingBodies = /* @__PURE__ */ new Set<ReadAheadBudget>();
+const bufferingBodies = /* @__PURE__ */ new Set<BodyBufferBudget>();
 
 /** One body's share of the budget. It doesn't reference the chunks, so a dropped body can be garbage-collected. */
-export class ReadAheadBudget {
+export class BodyBufferBudget {
   readonly #startedAt = systemClock.now();
   #sourceEndedAt = Number.POSITIVE_INFINITY;
   #lastHeartbeatAt = 0;

@@ -1,6 +1,5 @@
 import { canWorkInBackground, createBackgroundRunner, warnWithoutWaitUntil } from "../background-work.ts";
 import { type Clock, checkClock, systemClock } from "../clock.ts";
-import { randomToken } from "../commands/acquire-attempt-fields.ts";
 import type { LeaseCommands } from "../commands/lease-commands.ts";
 import { type Connection, subscribeTo } from "../commands/lock-client-connection.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
@@ -11,6 +10,7 @@ import { type DefaultOptions, type ParsedDefaults, parseDefaults } from "../leas
 import { LeaseManager } from "../lease/manager.ts";
 import type { WaitContext } from "../queue/wait-context.ts";
 import { WakeUpStream } from "../queue/wake-up-stream.ts";
+import { randomToken } from "../random-token.ts";
 import { captureAsyncContext, isWorkerd, perRequest } from "../request-scope.ts";
 import { chooseStore, STORE_OPTION_NAMES, type StoreOption } from "../store/choose-store.ts";
 import { chooseNamespace } from "../store/namespace.ts";

@@ -1,19 +1,12 @@
 import { onAbort } from "../abort-signals.ts";
 import { raceTimeout, systemClock } from "../clock.ts";
 import { isWorkerd } from "../request-scope.ts";
+import type { Body, ResponseParts } from "./copy-response.ts";
 
 // `fetch` decompresses a body but keeps its Content-Encoding and Content-Length, so a copy of the response would be
 // unreadable. Which encodings it decodes depends on the runtime, its version, and the request: Deno skips range
 // requests, and Bun has `decompress: false`. Nothing on the response says whether it was decoded. So we inspect the
 // body and remove those headers only if the body doesn't match them.
-
-type Body = ReadableStream<Uint8Array<ArrayBuffer>>;
-
-/** The arguments for `new Response(body, head)`. */
-export interface ResponseParts {
-  readonly body: Body;
-  readonly head: Pick<Response, "status" | "statusText" | "headers">;
-}
 
 /** These describe the compressed body as the origin sent it. */
 export const ENCODING_HEADERS = ["content-encoding", "content-length", "transfer-encoding"];
@@ -33,20 +26,6 @@ const MAGIC_BYTES = new Map([
 /** Limits how long inspecting the body delays the headers, since an event stream can stay idle for a long time. */
 const FIRST_EVENT_TIMEOUT_MS = 1000;
 const MAX_INSPECT_BYTES = 1_048_576;
-
-/** The bodies of copies, which may have lost their Transfer-Encoding. Bodies survive when middleware copies a response. */
-const chunkedBodies = /* @__PURE__ */ new WeakSet<object>();
-
-/** Whether the response, or the original that it was copied from, may be sent in pieces over time. */
-export function isChunked({ headers, body }: Response): boolean {
-  return headers.has("transfer-encoding") || (body !== null && chunkedBodies.has(body));
-}
-
-/** Builds a copy of `original` that `isChunked` still recognizes. */
-export function copyResponse(original: Response, { body, head }: ResponseParts): Response {
-  if (isChunked(original)) chunkedBodies.add(body);
-  return new Response(body, head);
-}
 
 function encodingsOf({ headers }: Response): string[] {
   return (headers.get("content-encoding") ?? "").toLowerCase().split(/\s*,\s*/);

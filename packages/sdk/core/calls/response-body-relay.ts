@@ -1,6 +1,6 @@
 import { onAbort } from "../abort-signals.ts";
 import { raceTimeout, systemClock } from "../clock.ts";
-import { ReadAheadBudget } from "./body-buffer-budget.ts";
+import { BodyBufferBudget } from "./body-buffer-budget.ts";
 import { ChunkQueue, chunkBytes } from "./body-chunk-queue.ts";
 
 // Chunks that no reader is waiting for are read in batches, with a pause after each. Otherwise, a source that's always
@@ -33,7 +33,7 @@ export class BodyRelay {
   /** `undefined` once the body has been canceled or discarded. */
   #outputController: ReadableStreamDefaultController<Uint8Array> | undefined;
   #unreadChunks = new ChunkQueue();
-  readonly #readAheadBudget = new ReadAheadBudget();
+  readonly #bufferBudget = new BodyBufferBudget();
   /** Set once the source has nothing left to read, even if `read()` hasn't reported that yet. */
   #hasSourceEnded = false;
   #isReaderWaiting = false;
@@ -98,7 +98,7 @@ export class BodyRelay {
       // In workerd, canceling a fetched body rejects the pending read with an unrelated AbortError.
       throw stopSignal.aborted ? stopSignal.reason : error;
     } finally {
-      this.#readAheadBudget.end();
+      this.#bufferBudget.end();
       stopListening();
     }
   }
@@ -143,9 +143,9 @@ export class BodyRelay {
     ) {
       if (delayMs > 0 || !this.#hasSourceEnded)
         await raceTimeout(systemClock, delayMs, this.#nextWakeUp(), stopSignal, delayMs > 0);
-      const isUnclaimed = this.#readAheadBudget.isUnclaimed(this.body);
+      const isUnclaimed = this.#bufferBudget.isUnclaimed(this.body);
       if (
-        this.#readAheadBudget.hasRoom(this.#unreadChunks, isUnclaimed) ||
+        this.#bufferBudget.hasRoom(this.#unreadChunks, isUnclaimed) ||
         (isUnclaimed && this.#hasSourceEnded)
       )
         return;
@@ -202,7 +202,7 @@ export class BodyRelay {
   }
 
   #markQueueEmpty(): void {
-    this.#readAheadBudget.clear();
+    this.#bufferBudget.clear();
     this.#resolveWakeUp();
   }
 }

@@ -1,4 +1,3 @@
-import type { Clock } from "../clock.ts";
 import type { LeaseMode } from "../types.ts";
 import { namespacedChannel } from "./notification-channels.ts";
 
@@ -8,21 +7,6 @@ export interface Claim {
   readonly attempt: string;
   /** The secret token that proves ownership. Generated attempt IDs are also secret. */
   readonly owner: string;
-}
-
-const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789_-";
-
-const TOKEN_LENGTH = 22;
-
-/**
- * Returns a token of 22 base64url characters (132 random bits), or `count` tokens concatenated. Getting random bytes is
- * slow, so one call for multiple tokens is faster.
- */
-export function randomToken(clock: Clock, count = 1): string {
-  let token = "";
-  const bytes = clock.randomBytes(count * TOKEN_LENGTH);
-  for (let i = 0; i < count * TOKEN_LENGTH; i++) token += ALPHABET[(bytes[i] as number) & 63];
-  return token;
 }
 
 /** The kinds of locks. They differ in capacity and in whether leases can share a lock. */

@@ -1,3 +1,4 @@
+import { groupBy } from "../group-by.ts";
 import { buildLockKeys } from "../lock-names-and-keys.ts";
 import type { RunOptions, Store } from "../store/store.ts";
 
@@ -27,17 +28,6 @@ export function detectCrossSlot(store: Store, error: unknown): boolean {
   const isCrossSlot = String((error as Error | undefined)?.message).includes("(CROSSSLOT)");
   if (isCrossSlot) shardedStores.add(store);
   return isCrossSlot;
-}
-
-export function groupBy<T>(items: readonly T[], keyOf: (item: T) => unknown): [T, ...T[]][] {
-  const groups = new Map<unknown, [T, ...T[]]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    const group = groups.get(key);
-    if (group) group.push(item);
-    else groups.set(key, [item]);
-  }
-  return [...groups.values()];
 }
 
 /**

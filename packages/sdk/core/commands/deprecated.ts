@@ -32,6 +32,10 @@ export {
 } from "../lease/orphan-cleanup.ts";
 export {
   /** @deprecated Internal helper with no replacement. */
+  randomToken as token,
+} from "../random-token.ts";
+export {
+  /** @deprecated Internal helper with no replacement. */
   perRequest,
 } from "../request-scope.ts";
 export {
@@ -64,11 +68,9 @@ export type {
   /** @deprecated Use `AcquireMode`. */
   AcquireMode as Manner,
 } from "./acquire-arguments.ts";
-export {
+export type {
   /** @deprecated Use `AttemptTerms`. */
-  type AttemptTerms as Wish,
-  /** @deprecated Internal helper with no replacement. */
-  randomToken as token,
+  AttemptTerms as Wish,
 } from "./acquire-attempt-fields.ts";
 export type {
   /** @deprecated Internal helper with no replacement. */

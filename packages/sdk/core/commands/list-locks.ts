@@ -81,7 +81,7 @@ export async function listLocks(
   const runScript = scriptCaller(store, namespace, undefined);
   const pattern = lockKeyScanPattern(namespace, prefix);
   const toNextCursor = (scanCursor: string) => (scanCursor === "0" ? undefined : scanCursor);
-  if (!store.scan || store.scriptsScan)
+  if (!store.scan || store.scriptsScan) {
     try {
       const runOptions = { signal, retryWhile: () => !store.scan };
       const reply = await runScript(listLocksScript, "inspect", [], [cursor, pattern, limit], runOptions);
@@ -91,6 +91,7 @@ export async function listLocks(
       // Fall back to SCAN, because scripts may be restricted to their declared keys.
       if (!store.scan || signal?.aborted || (error as Error).name !== "HoldfastError") throw error;
     }
+  }
 
   const [nextCursor = "0", ...keys] = await scanKeys(store, cursor, pattern, limit, { signal });
   // The scan may match unrelated keys, so keep only those that exactly match the key built from the parsed name.
@@ -103,6 +104,9 @@ export async function listLocks(
   };
 }
 
+/** Placeholders for the cursor, pattern, and limit. The script doesn't scan when it's given keys. */
+const UNUSED_SCAN_ARGS = ["0", "", 1];
+
 export async function listNamedLocks(
   store: Store,
   namespace: string,
@@ -114,7 +118,7 @@ export async function listNamedLocks(
   const locks = await requestPerSlot(store, names, createSlotLookup(store, namespace), async (slotNames) => {
     const page = decodePage(
       namespace,
-      await runScript(listLocksScript, "inspect", slotNames, ["0", "", 1], options),
+      await runScript(listLocksScript, "inspect", slotNames, UNUSED_SCAN_ARGS, options),
     );
     const locksByName = new Map(page.locks.map((lock) => [lock.name, lock]));
     return slotNames.map((name) => locksByName.get(name));
@@ -149,6 +153,7 @@ function decodePage(namespace: string, reply: Reply): { cursor: string; locks: L
       const name = parseLockName(namespace, key.slice(key.lastIndexOf(`${namespace}:{`)));
       const holder = hash !== "" && {
         hash,
+        // Fencing tokens are microsecond timestamps.
         since: Math.floor(fence / 1000),
         expiresAt: expiry,
         mode: decodeMode(mode),

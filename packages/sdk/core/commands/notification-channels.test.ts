@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { systemClock } from "../clock.ts";
-import { randomToken } from "./acquire-attempt-fields.ts";
+import { randomToken } from "../random-token.ts";
 import { isChannel, latchChannel, latchNameOf, wakeUpChannel } from "./notification-channels.ts";
 
 const name = fc

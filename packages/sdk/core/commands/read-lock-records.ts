@@ -3,10 +3,8 @@ import type { Json, LeaseMode } from "../types.ts";
 import type { LockKind } from "./acquire-attempt-fields.ts";
 import { decodeMetadata, decodeMode } from "./decode-replies.ts";
 
-/**
- * Reads lock records in bulk with plain commands. The `listLocks` script is billed per lock, whereas an MGET of a
- * thousand records is billed as one command and uses little server time.
- */
+// Reads lock records in bulk with plain commands. The `listLocks` script is billed per lock, whereas an MGET of a
+// thousand records is billed as one command and uses little server time.
 
 /** A lock as stored in its record. Timestamps are server time, in milliseconds since the epoch. */
 export interface RecordedLock {

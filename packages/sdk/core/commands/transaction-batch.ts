@@ -1,6 +1,6 @@
 import { invalid } from "../errors.ts";
 import { commandRules } from "./allowed-transaction-commands.ts";
-import { checkSyntax } from "./validate-redis-writes.ts";
+import { checkWriteSyntax } from "./validate-redis-writes.ts";
 
 /** A transaction's reads or writes, validated and encoded for `lib/batch.lua`. */
 export interface CommandBatch {
@@ -63,7 +63,7 @@ function parseCommand(kind: BatchKind, label: string, [rawName, ...args]: readon
   const commandLabel = `${label} (${name})`;
   const argv = [name, ...args.map((arg, i) => toArgString(arg, i + 1, commandLabel))];
   checkArgumentCount(commandLabel, argv, commandRule.arity);
-  checkSyntax(commandLabel, argv);
+  checkWriteSyntax(commandLabel, argv);
   return { argv, isKey: commandRule.isKey };
 }
 

@@ -115,7 +115,7 @@ function findOptionConflict(options: string, argsAfterOptions: readonly string[]
  *
  * @throws HoldfastError `invalid-argument` if `args` doesn't match the command's syntax in the table.
  */
-export function checkSyntax(label: string, args: readonly string[]): void {
+export function checkWriteSyntax(label: string, args: readonly string[]): void {
   const commandSyntax = Object.entries(WRITE_SYNTAX).find(([names]) =>
     names.split(" ").includes(args[0] as string),
   );

@@ -1,7 +1,6 @@
 import { DAY_MS, MAX_LATCH_COUNT, MIN_LATCH_KEEP_MS } from "../argument-limits.ts";
 import type { LocksContext } from "../calls/client-context.ts";
 import { elapsedMs, instant, randomFraction } from "../clock.ts";
-import { randomToken } from "../commands/acquire-attempt-fields.ts";
 import { HoldfastError } from "../errors.ts";
 import { type ParsedOptions, parseOptions } from "../lease/acquire-options.ts";
 import { OutageDetector } from "../queue/outage-detector.ts";
@@ -9,6 +8,7 @@ import { msUntilLastPoll } from "../queue/poll-planner.ts";
 import { scheduleWithoutNotifications } from "../queue/poll-schedule.ts";
 import { POLL_NOW_MESSAGE } from "../queue/wake-up-message.ts";
 import type { WakeUpStream } from "../queue/wake-up-stream.ts";
+import { randomToken } from "../random-token.ts";
 import { checkKnown, checkMs, checkWhole } from "../validate-arguments.ts";
 
 /** Options for `locks.latch`. */

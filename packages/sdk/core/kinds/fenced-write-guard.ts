@@ -1,9 +1,9 @@
 import { DAY_MS } from "../argument-limits.ts";
 import { type Clock, checkClock, systemClock } from "../clock.ts";
-import { randomToken } from "../commands/acquire-attempt-fields.ts";
 import { type GuardAction, type GuardReply, guardCommand } from "../commands/fenced-write-guard-command.ts";
 import { invalid } from "../errors.ts";
 import type { Lease } from "../lease/lease.ts";
+import { randomToken } from "../random-token.ts";
 import { chooseStore, STORE_OPTION_NAMES, type StoreOption } from "../store/choose-store.ts";
 import { checkKeepsValues } from "../store/wrong-redis-client-error.ts";
 import { checkKnown, checkMs, checkSignal, checkWhole } from "../validate-arguments.ts";

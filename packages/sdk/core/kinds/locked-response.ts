@@ -1,5 +1,6 @@
 import { abortWith, combineSignals } from "../abort-signals.ts";
-import { copyResponse, partsToCopy } from "../calls/detect-decompressed-body.ts";
+import { copyResponse } from "../calls/copy-response.ts";
+import { partsToCopy } from "../calls/detect-decompressed-body.ts";
 import type { LockVerbs } from "../calls/lock-methods.ts";
 import { BodyRelay } from "../calls/response-body-relay.ts";
 import { raceTimeout, systemClock } from "../clock.ts";

@@ -1,8 +1,9 @@
 import { MAX_PERMITS } from "../argument-limits.ts";
 import type { LocksContext } from "../calls/client-context.ts";
 import { createLockMethods, type LockVerbs } from "../calls/lock-methods.ts";
-import { randomToken, type Target } from "../commands/acquire-attempt-fields.ts";
+import type { Target } from "../commands/acquire-attempt-fields.ts";
 import type { AcquireOptions, TryAcquireOptions } from "../lease/acquire-options.ts";
+import { randomToken } from "../random-token.ts";
 import { checkKnown, checkWhole } from "../validate-arguments.ts";
 
 /** The additional option that semaphore methods accept. */

@@ -37,7 +37,7 @@ export async function createNestedLease(
   return createNestedView(lease, lockTarget);
 }
 
-/** @throws HoldfastError `invalid-argument` if `value` isn't a Holdfast lease. */
+/** @throws HoldfastError `invalid-argument` if `candidateLease` isn't a Holdfast lease. */
 export function getOutermostLease(candidateLease: Lease): HeldLease {
   const lease = (candidateLease as { [OUTERMOST_LEASE]?: Lease } | null)?.[OUTERMOST_LEASE] ?? candidateLease;
   if (!isHeldLease(lease)) throw invalid('the "within" option must be a lease.');

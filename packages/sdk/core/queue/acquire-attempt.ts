@@ -1,15 +1,11 @@
 import { type Deadline, elapsedMs, type Instant, instant, msUntil, requestTimeoutMs } from "../clock.ts";
-import {
-  type AttemptTerms,
-  type Claim,
-  randomToken,
-  type Target,
-} from "../commands/acquire-attempt-fields.ts";
+import type { AttemptTerms, Claim, Target } from "../commands/acquire-attempt-fields.ts";
 import type { AcquireReply } from "../commands/decode-replies.ts";
 import type { AcquireMode } from "../commands/lease-commands.ts";
 import { attemptEndedError, HoldfastError, UnacknowledgedError } from "../errors.ts";
 import { notify } from "../events.ts";
 import type { ParsedOptions } from "../lease/acquire-options.ts";
+import { randomToken } from "../random-token.ts";
 import type { RunOptions } from "../store/store.ts";
 import type { AcquireCall } from "./acquire-call.ts";
 import { ensureFullTtl, type LeaseGrant } from "./ensure-full-ttl.ts";

@@ -1,7 +1,7 @@
 import { raceTimeout } from "../clock.ts";
 import type { RunOptions } from "../store/store.ts";
 import { findRepeatedValue, nthLargest } from "./majority-math.ts";
-import { failedVoteOutcome, type Outcome } from "./no-majority-outcome.ts";
+import { failedVoteOutcome, type TryOutcome } from "./no-majority-outcome.ts";
 import { deductClockDrift, type QuorumClient, type QuorumNode } from "./quorum.ts";
 import { createRequestRound } from "./send-to-nodes.ts";
 import { type QuorumAcquireTry, type VoteResult, withdrawVote } from "./vote.ts";
@@ -22,7 +22,7 @@ export async function acquireMajority(
   firstNode: QuorumNode | undefined,
   slowNodeWaitFactor: number,
   options: RunOptions,
-): Promise<Outcome> {
+): Promise<TryOutcome> {
   const voteCollector = new VoteCollector(client, acquireTry, slowNodeWaitFactor, options);
   const firstVote = firstNode && (await voteCollector.request(firstNode));
   if (firstVote?.vote === "no") {
@@ -30,7 +30,7 @@ export async function acquireMajority(
     return { status: "held", blocked, freeInMs, heldForMs, serverNow, rejectedBy: firstNode };
   }
 
-  let outcome: Outcome;
+  let outcome: TryOutcome;
   try {
     outcome =
       (await tryWinMajority(client, acquireTry, voteCollector)) ??
@@ -50,7 +50,7 @@ async function tryWinMajority(
   client: QuorumClient,
   acquireTry: QuorumAcquireTry,
   voteCollector: VoteCollector,
-): Promise<Outcome | undefined> {
+): Promise<TryOutcome | undefined> {
   try {
     const voters = await voteCollector.collectVotes();
     if (!voters) return undefined;

@@ -1,8 +1,8 @@
-import { groupBy } from "../commands/cluster-slots.ts";
 import type { InspectReply } from "../commands/decode-replies.ts";
 import { listNamedLocks } from "../commands/list-locks.ts";
 import type { ListedLock } from "../commands/read-lock-records.ts";
 import { isUnreadableRecord } from "../commands/run-lock-script.ts";
+import { groupBy } from "../group-by.ts";
 import type { RunOptions } from "../store/store.ts";
 import { findRepeatedValue, nthLargest } from "./majority-math.ts";
 import { noMajorityError } from "./node-errors.ts";

@@ -1,10 +1,10 @@
-import { groupBy } from "../commands/cluster-slots.ts";
 import type { AcquireAllReply } from "../commands/decode-replies.ts";
+import { groupBy } from "../group-by.ts";
 import { noMajorityError } from "./node-errors.ts";
 import type { Quorum, QuorumNode } from "./quorum.ts";
 import type { VoteResult } from "./vote.ts";
 
-export type Outcome =
+export type TryOutcome =
   | Extract<AcquireAllReply, { status: "granted" | "ended" }>
   | (Extract<AcquireAllReply, { status: "held" }> & {
       /**
@@ -19,28 +19,29 @@ export type Outcome =
  *
  * @throws HoldfastError if too few nodes voted.
  */
-export function failedVoteOutcome(quorum: Quorum, votes: ReadonlyMap<QuorumNode, VoteResult>): Outcome {
+export function failedVoteOutcome(quorum: Quorum, votes: ReadonlyMap<QuorumNode, VoteResult>): TryOutcome {
   const { majority, nodes } = quorum;
   const nodeVotes = [...votes].map(([node, vote]) => ({ node, ...vote }));
   const errors = nodeVotes.flatMap((vote) => ("error" in vote ? [vote.error] : []));
   const kindMismatchError = errors.find(({ code }) => code === "kind-mismatch");
   if (kindMismatchError) throw kindMismatchError;
   const endedVoteCount = nodeVotes.filter(({ vote }) => vote === "ended").length;
-  const noVotes = nodeVotes.flatMap((vote) => (vote.vote === "no" ? [vote] : []));
-  if (endedVoteCount >= majority || (endedVoteCount > 0 && noVotes.length === 0)) return { status: "ended" };
-  const [firstNoVote] = noVotes;
-  if (firstNoVote) {
+  const rejections = nodeVotes.flatMap((vote) => (vote.vote === "no" ? [vote] : []));
+  if (endedVoteCount >= majority || (endedVoteCount > 0 && rejections.length === 0))
+    return { status: "ended" };
+  const [firstRejection] = rejections;
+  if (firstRejection) {
     const yesVoterWaitsMs = nodeVotes.filter(({ vote }) => vote === "yes").map(() => 0);
-    const sortedWaitsMs = [...yesVoterWaitsMs, ...noVotes.map(({ freeInMs }) => freeInMs)].sort(
+    const sortedWaitsMs = [...yesVoterWaitsMs, ...rejections.map(({ freeInMs }) => freeInMs)].sort(
       (a, b) => a - b,
     );
     return {
       status: "held",
-      blocked: firstNoVote.blocked,
+      blocked: firstRejection.blocked,
       freeInMs: sortedWaitsMs[majority - 1] ?? Math.max(...sortedWaitsMs),
-      heldForMs: Math.max(...noVotes.map(({ heldForMs }) => heldForMs)),
-      serverNow: firstNoVote.serverNow,
-      rejectedBy: noVotes.length >= majority ? firstNoVote.node : undefined,
+      heldForMs: Math.max(...rejections.map(({ heldForMs }) => heldForMs)),
+      serverNow: firstRejection.serverNow,
+      rejectedBy: rejections.length >= majority ? firstRejection.node : undefined,
     };
   }
   const message = `fewer than ${majority} of the ${nodes.length} quorum nodes voted in time.`;
@@ -51,17 +52,20 @@ function explainMissingVotes(nodeVotes: readonly (VoteResult & { readonly node: 
   const recoveryWaitsMs = nodeVotes.flatMap((vote) =>
     vote.vote === "barred" && vote.forMs > 0 ? [vote.forMs] : [],
   );
-  const explainVote = (vote: VoteResult) => {
+  const explainMissingVote = (vote: VoteResult) => {
     if (vote.vote === "silent") return "no response";
     if (vote.vote === "refused") return "refused";
-    if (vote.vote !== "barred") return "";
+    if (vote.vote !== "barred") return undefined;
     return vote.forMs > 0
       ? `new or restarted, and can't vote for at least ${Math.ceil(Math.min(...recoveryWaitsMs) / 1000)} s (to initialize a ` +
           "new quorum, call foundQuorum once with your locks' namespace)"
       : "restarted, and can't vote until a majority of nodes respond with their data intact";
   };
-  const missingVoteReasons = groupBy(nodeVotes.filter(explainVote), explainVote).map(
-    (group) => `${group.map(({ node }) => node.label).join(", ")}: ${explainVote(group[0])}`,
+  const missingVotes = nodeVotes
+    .map((vote) => ({ node: vote.node, reason: explainMissingVote(vote) }))
+    .filter(({ reason }) => reason !== undefined);
+  const missingVoteReasons = groupBy(missingVotes, ({ reason }) => reason).map(
+    (group) => `${group.map(({ node }) => node.label).join(", ")}: ${group[0].reason}`,
   );
   return missingVoteReasons.join("; ") || "the votes expired before the fencing token was written";
 }

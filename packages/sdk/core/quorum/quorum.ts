@@ -1,9 +1,9 @@
 import { createBackgroundRunner, type RunInBackground } from "../background-work.ts";
 import type { Instant } from "../clock.ts";
-import { randomToken } from "../commands/acquire-attempt-fields.ts";
 import type { StoreCommands } from "../commands/lock-commands.ts";
 import { lockCommands } from "../commands/lock-scripts.ts";
 import type { Emit } from "../events.ts";
+import { randomToken } from "../random-token.ts";
 import type { Store } from "../store/store.ts";
 import { parseQuorumOptions, type QuorumOptions, type QuorumSettings } from "./options.ts";
 

@@ -1,5 +1,5 @@
 import { elapsedMs, type Instant, instant } from "../clock.ts";
-import { groupBy } from "../commands/cluster-slots.ts";
+import { groupBy } from "../group-by.ts";
 import type { RunOptions } from "../store/store.ts";
 import { checkDistinctNodes } from "./node-errors.ts";
 import { PendingRequests } from "./pending-requests.ts";

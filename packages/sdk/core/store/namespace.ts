@@ -64,6 +64,7 @@ function warnIfVariableIgnored(apiName: string): void {
   if (isWorkerd()) return;
   const envNamespace = readNamespaceVariable(processEnv());
   if (envNamespace === "" || envNamespace === DEFAULT_NAMESPACE) return;
+  // Only the compatibility classes, such as `Redlock`, are capitalized. They have no namespace option.
   const isClassName = /^[A-Z]/.test(apiName);
   const advice = isClassName
     ? `pass ${apiName} a createLocks({ store, namespace }) client`

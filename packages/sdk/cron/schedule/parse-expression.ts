@@ -100,7 +100,7 @@ export function toCronerExpression(
 export interface CronExpression {
   readonly dialect: ScheduleDialect;
   readonly fields: readonly string[];
-  /** The fields' names in order. Empty for a nickname such as `@daily`. */
+  /** The fields' names in order. Empty for an alias such as `@daily`. */
   readonly names: readonly CronField[];
   /** From a prefix such as `CRON_TZ=Europe/Berlin`, which QStash and Kubernetes use. */
   readonly timeZone: string | undefined;

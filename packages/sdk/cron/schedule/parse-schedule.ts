@@ -38,7 +38,7 @@ const scheduleCache = /* @__PURE__ */ new Map<string, Schedule>();
 const MAX_CACHED_SCHEDULES = 100;
 
 /**
- * Parses a cron expression in its dialect, or a nickname such as `@daily`.
+ * Parses a cron expression in its dialect, or an alias such as `@daily`.
  *
  * Clock changes follow cron(8). Fixed times run once, and times that the clocks skip run right after the gap. With `*`
  * in the hour, minute, or second field, runs follow the wall clock, so they repeat in a repeated hour. EventBridge
@@ -115,16 +115,16 @@ function compileExpression(
   timeZone: string,
 ): { text: string; times: ScheduledTimes } {
   const { dialect, fields, names } = expression;
+  const isAlias = names.length === 0;
   const compile = (fieldValues: readonly string[]) => {
-    const text =
-      names.length === 0 ? fieldValues.join(" ") : toCronerExpression(DIALECTS[dialect], names, fieldValues);
+    const text = isAlias ? fieldValues.join(" ") : toCronerExpression(DIALECTS[dialect], names, fieldValues);
     return { text, times: createScheduledTimes(text, timeZone, dialect === "aws" ? "aws" : "cron") };
   };
   try {
     const { text, times } = compile(fields);
     return { text: toStoredExpression(dialect, fields, text), times };
   } catch {
-    if (names.length === 0)
+    if (isAlias)
       throw invalid(
         `schedule ${JSON.stringify(fields.join(" "))} isn't a known alias like @hourly, @daily, or @weekly.`,
       );
@@ -141,6 +141,7 @@ function toStoredExpression(
   fields: readonly string[],
   cronerExpression: string,
 ): string {
+  // Seven fields with a second of 0 also use the AWS form: `0 30 9 * * * 2030` becomes `cron(30 9 * * * 2030)`.
   return dialect === "aws"
     ? `cron(${fields.join(" ")})`
     : cronerExpression.replace(/^0 ((?:\S+ ){5}\S+)$/, "cron($1)");

@@ -15,7 +15,7 @@ export type DstRule = "cron" | "aws";
 const DAYS_BEFORE_LAST_PATTERN = /^L-(\d|[12]\d|30)(W?)$/i;
 
 /**
- * Accepts a nickname or an expression in croner's syntax.
+ * Accepts an alias or an expression in croner's syntax.
  *
  * @throws Croner's error if the expression is invalid.
  */
@@ -25,7 +25,7 @@ export function createScheduledTimes(
   dstRule: DstRule,
 ): ScheduledTimes {
   const fields = cronExpression.split(" ");
-  const dayFieldIndex = fields.length === 5 ? 2 : 3;
+  const dayFieldIndex = hourFieldIndex(fields) + 1;
   const days = fields[dayFieldIndex]?.split(",") ?? [];
   if (!days.some((day) => DAYS_BEFORE_LAST_PATTERN.test(day)))
     return createCronerTimes(cronExpression, timeZone, dstRule);
@@ -38,6 +38,11 @@ export function createScheduledTimes(
     timesByMonthLength.set(monthLength, createCronerTimes(expression, timeZone, dstRule));
   }
   return combineByMonthLength(timesByMonthLength, createCronerTimes("0 0 1 * *", timeZone, "cron"));
+}
+
+/** Five fields start with the minute. Six or seven start with the second. */
+function hourFieldIndex(fields: readonly string[]): number {
+  return fields.length === 5 ? 1 : 2;
 }
 
 /** Converts `L-3` to a day number, or drops it if the month is too short. Other days are unchanged. */
@@ -120,7 +125,7 @@ function combineByMonthLength(
  */
 function asFixedTimes(cronExpression: string, expandWildcards: boolean): string {
   const fields = cronExpression.split(" ");
-  const hourIndex = fields.length - (fields.length === 7 ? 5 : 4);
+  const hourIndex = hourFieldIndex(fields);
   const expandField = (field: string, i: number) =>
     expandSteps(expandWildcards ? field.replaceAll("*", i === hourIndex ? "0-23" : "0-59") : field);
   return fields.map((field, i) => (i > hourIndex ? field : expandField(field, i))).join(" ");

@@ -1,5 +1,5 @@
 import type { Context } from "hono";
-import { copyResponse, isChunked } from "../../core/calls/detect-decompressed-body.ts";
+import { copyResponse, isChunked } from "../../core/calls/copy-response.ts";
 import { cloneAndRetain } from "../../runs/results/clone-request-or-response.ts";
 import { isStreamingResponse } from "../body-streams.ts";
 import { fixEncodingHeaders } from "../fix-encoding-headers.ts";

@@ -1,4 +1,5 @@
 import type { Context, Env, MiddlewareHandler, Next } from "hono";
+import { DAY_MS } from "../../core/argument-limits.ts";
 import { sleep, systemClock } from "../../core/clock.ts";
 import { invalid } from "../../core/errors.ts";
 import { type Lease, LockLostError } from "../../core/index.ts";
@@ -72,7 +73,6 @@ const KNOWN_OPTIONS = [
   "timeoutMs",
   "maxHoldMs",
 ];
-const DAY_MS = 86_400_000;
 
 /**
  * Hono middleware that runs downstream handlers for one request at a time per lock name. The lock is released before

@@ -1,6 +1,7 @@
 import type { Context } from "hono";
 import { abortWith, onAbort } from "../../core/abort-signals.ts";
-import { copyResponse, isChunked, partsToCopy } from "../../core/calls/detect-decompressed-body.ts";
+import { copyResponse, isChunked } from "../../core/calls/copy-response.ts";
+import { partsToCopy } from "../../core/calls/detect-decompressed-body.ts";
 import { BodyRelay } from "../../core/calls/response-body-relay.ts";
 import { isStreamingResponse, readBodyUpTo } from "../body-streams.ts";
 import { waitBriefly } from "../response-timeouts.ts";

@@ -6,6 +6,8 @@ import { overrideMembers } from "./patch-response-object.ts";
 // tell whether the handler finished, and a retry would get nothing. To prevent that, the response looks open to the
 // handler until recording ends. Upstream middleware still sees the `close` event immediately, and the request object
 // isn't changed.
+//
+// This replaces `emit` and fakes a socket, so it depends on the internals of Node and Express.
 
 const END_EVENTS = ["finish", "close"];
 
@@ -13,7 +15,7 @@ export interface KeptOpenResponse {
   /** Whether the connection closed without the handler knowing. */
   isDisconnected(): boolean;
   /**
-   * Runs `call` as soon as the handler listens for `close` or checks whether the response is closed. Runs it
+   * Runs `callback` as soon as the handler listens for `close` or checks whether the response is closed. Runs it
    * immediately if the handler is already listening.
    */
   onCloseCheck(callback: () => void): void;
@@ -30,9 +32,9 @@ export function keepResponseOpen(response: ServerResponse, onDisconnect: () => v
   let isStopped = false;
   let notifyCloseCheck = () => {};
 
-  function notifyListeners(event: string, listenerGroup: "in front" | "handler"): void {
+  function notifyListeners(event: string, listenerGroup: "upstream" | "handler"): void {
     for (const listener of response.rawListeners(event))
-      if (upstreamListeners.has(listener) === (listenerGroup === "in front")) listener.call(response);
+      if (upstreamListeners.has(listener) === (listenerGroup === "upstream")) listener.call(response);
   }
 
   function hideCloseFromHandler(): void {
@@ -47,7 +49,7 @@ export function keepResponseOpen(response: ServerResponse, onDisconnect: () => v
     emit(event: string, ...args: unknown[]) {
       if (isStopped || !END_EVENTS.includes(event)) return emit(event, ...args);
       deferredEvents.add(event);
-      notifyListeners(event, "in front");
+      notifyListeners(event, "upstream");
       if (event === "close" && !isStopped) hideCloseFromHandler();
       return true;
     },

@@ -76,7 +76,7 @@ export function trackHandler<FrameworkResponse extends object>(
   );
   // Stop recording only if the handler's last action was to destroy the socket. In any other case, a destroyed socket
   // means the client disconnected, and one of the handler's callbacks may still write the response.
-  void lastActionTracker.known.then((lastHandlerAction) => {
+  void lastActionTracker.lastAction.then((lastHandlerAction) => {
     isHandlerRunning = false;
     if (lastHandlerAction === "hang up") responseRecording.stop();
   });
@@ -152,7 +152,7 @@ export function trackHandler<FrameworkResponse extends object>(
     if (
       mayBeTimeout(effectiveResponseHead.status) &&
       !hasOwnRetryAfter(effectiveResponseHead) &&
-      effectiveResponseHead.status !== (await lastActionTracker.known)
+      effectiveResponseHead.status !== (await lastActionTracker.lastAction)
     )
       throw new Error("a timeout may have caused the response's error status.");
     return undefined;

@@ -10,8 +10,8 @@ export interface LastActionTracker<Action> {
   record(action: Action): void;
   /** Marks the handler as finished. Only the first call counts. */
   end(): void;
-  /** Resolves when `end()` is called. The value is the last action noted in that same event loop turn, if any. */
-  readonly known: Promise<Action | undefined>;
+  /** Resolves when `end()` is called. The value is the last action recorded in that same event loop turn, if any. */
+  readonly lastAction: Promise<Action | undefined>;
 }
 
 export function trackLastAction<Action>(): LastActionTracker<Action> {
@@ -27,6 +27,6 @@ export function trackLastAction<Action>(): LastActionTracker<Action> {
       queueMicrotask(() => process.nextTick(clearAction));
     },
     end: () => lastAction.resolve(currentAction),
-    known: lastAction.promise,
+    lastAction: lastAction.promise,
   };
 }

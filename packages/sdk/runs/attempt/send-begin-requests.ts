@@ -1,6 +1,6 @@
-import { randomToken } from "../../core/commands/acquire-attempt-fields.ts";
 import { HoldfastError, type Lease, type RunOptions } from "../../core/index.ts";
 import { type OptionsWithRetryWindow, RETRY_WINDOW_KEY } from "../../core/lease/acquire-options.ts";
+import { randomToken } from "../../core/random-token.ts";
 import type { TaskContext } from "../client-context.ts";
 import type { BeginAsk, BeginReply, TaskCommands } from "../commands/task-commands.ts";
 import { createFinishSender, WITHDRAWN_OUTCOME, withdrawAttempt } from "./record-outcome.ts";

@@ -19,37 +19,48 @@ import type {
 } from "./task-commands.ts";
 
 export function decodeBegin(reply: Reply): BeginReply {
-  const [state, serverTime, field1, field2, field3, field4, field5] = decodeList(reply);
+  const [state, serverTime, ...fields] = decodeList(reply);
   const now = decodeIntegerField(serverTime);
   switch (state) {
-    case "began":
+    case "began": {
+      const [attempt, previousAt, , interruptedFlag] = fields;
       return {
         state,
         now,
-        attempt: decodeIntegerField(field1),
-        previousAt: decodeOptionalInteger(field2),
-        ...(field4 === 1 && { interrupted: true }),
+        attempt: decodeIntegerField(attempt),
+        previousAt: decodeOptionalInteger(previousAt),
+        ...(interruptedFlag === 1 && { interrupted: true }),
       };
+    }
     case "succeeded": {
-      const remembered = decodeIntegerField(field3) === 1;
+      const [attempt, endedAt, rememberedFlag, result, resultTypes] = fields;
+      const remembered = decodeIntegerField(rememberedFlag) === 1;
       return {
         state,
         now,
-        attempt: decodeIntegerField(field1),
-        endedAt: decodeIntegerField(field2),
-        result: decodeOptionalText(field4),
-        ...(field5 && { resultTypes: decodeString(field5) }),
+        attempt: decodeIntegerField(attempt),
+        endedAt: decodeIntegerField(endedAt),
+        result: decodeOptionalText(result),
+        ...(resultTypes && { resultTypes: decodeString(resultTypes) }),
         remembered,
       };
     }
-    case "running":
-      return { state, now, endsAt: decodeIntegerField(field1) };
-    case "soon":
-      return { state: "too-soon", now, retryAfterMs: Math.max(decodeIntegerField(field1) - now, 0) };
-    case "exhausted":
-      return { state, now, attempts: decodeIntegerField(field1), error: decodeOptionalText(field2) };
-    case "busy":
-      return { state, now, ...(field1 && { retryAfterMs: Math.max(decodeIntegerField(field1) - now, 0) }) };
+    case "running": {
+      const [endsAt] = fields;
+      return { state, now, endsAt: decodeIntegerField(endsAt) };
+    }
+    case "soon": {
+      const [retryAt] = fields;
+      return { state: "too-soon", now, retryAfterMs: Math.max(decodeIntegerField(retryAt) - now, 0) };
+    }
+    case "exhausted": {
+      const [attempts, errorText] = fields;
+      return { state, now, attempts: decodeIntegerField(attempts), error: decodeOptionalText(errorText) };
+    }
+    case "busy": {
+      const [retryAt] = fields;
+      return { state, now, ...(retryAt && { retryAfterMs: Math.max(decodeIntegerField(retryAt) - now, 0) }) };
+    }
     case "stale":
     case "mismatch":
       return { state, now };

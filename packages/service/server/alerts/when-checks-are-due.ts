@@ -5,10 +5,8 @@ import { memoizePerService } from "../instance/service-state.ts";
 import { crossTenantKeys, forTenant, type TenantContext } from "../instance/tenant-context.ts";
 import { USAGE_WRITE_INTERVAL_MS } from "../inventory/lock-index.ts";
 
-/**
- * Decides which tenants need an alert check, using one Redis command. Each check stores when the next one is due, so
- * instances don't duplicate each other's work. Only service activity or a failed job triggers a check before then.
- */
+// Decides which tenants need an alert check, using one Redis command. Each check stores when the next one is due, so
+// instances don't duplicate each other's work. Only service activity or a failed job triggers a check before then.
 
 /** Stored by a tenant's latest check. Later versions may add fields. */
 export interface CheckSchedule {

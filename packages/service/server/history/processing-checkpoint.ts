@@ -4,7 +4,7 @@ import { awaitReply } from "../instance/database-replies.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
 import type { Ended } from "./held-leases.ts";
 
-/** One script atomically stores a step's results and the new history position, so each event is counted once. */
+// One script atomically stores a step's results and the new history position, so each event is counted once.
 
 /**
  * KEYS  1    the position

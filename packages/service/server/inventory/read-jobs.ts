@@ -17,10 +17,8 @@ import type { TenantContext } from "../instance/tenant-context.ts";
 import type { ScanStatus } from "./database-scan.ts";
 import { addDiscoveredTenants } from "./scan-results.ts";
 
-/**
- * The state of a tenant's jobs. Reading a job costs three commands, so the result is cached for all instances. Between
- * full reads, a job is reread only if it recorded a failure, or if it runs infrequently and is due.
- */
+// The state of a tenant's jobs. Reading a job costs three commands, so the result is cached for all instances. Between
+// full reads, a job is reread only if it recorded a failure, or if it runs infrequently and is due.
 
 /** The stored format. Later versions may add fields. */
 export interface JobInventory {

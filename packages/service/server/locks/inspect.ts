@@ -9,7 +9,7 @@ import type { ValidatedIssuer } from "../options/jwt-issuers.ts";
 import { type Caller, readCallers } from "./holder-and-waiter-identities.ts";
 import { createLocksForRequest } from "./store-connection.ts";
 
-/** Reads lock state. Times use this service's clock. */
+// Reads lock state. Times use this service's clock.
 
 /** `GET /v1/locks/{name}`. Holders are identified by their attempt hash. */
 export const inspect: Handler<"inspect"> = async (c, { params: { name } }) => {

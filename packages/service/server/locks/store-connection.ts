@@ -37,8 +37,8 @@ export function connectToLockStore(c: ServiceContext): StoreConnection {
     commands: {
       ...commands,
       takeBack: (lockTargets, claim, attemptTerms, runOptions) =>
-        outageTracker.throttle(runOptions, (runOptions) =>
-          commands.takeBack(lockTargets, claim, attemptTerms, runOptions),
+        outageTracker.throttle(runOptions, (throttledOptions) =>
+          commands.takeBack(lockTargets, claim, attemptTerms, throttledOptions),
         ),
     },
   };
@@ -86,11 +86,13 @@ export function createWaitingLockClient(
   const waitCommands: LockCommands = {
     ...commands,
     acquire: (lockTarget, claim, attemptTerms, mode, maxWaiters, runOptions) =>
-      sendCommand(runOptions, (runOptions) =>
-        commands.acquire(lockTarget, claim, attemptTerms, mode, maxWaiters, runOptions),
+      sendCommand(runOptions, (adjustedOptions) =>
+        commands.acquire(lockTarget, claim, attemptTerms, mode, maxWaiters, adjustedOptions),
       ),
     acquireAll: (names, claim, attemptTerms, runOptions) =>
-      sendCommand(runOptions, (runOptions) => commands.acquireAll(names, claim, attemptTerms, runOptions)),
+      sendCommand(runOptions, (adjustedOptions) =>
+        commands.acquireAll(names, claim, attemptTerms, adjustedOptions),
+      ),
   };
   return {
     locks: createLocksOver(

@@ -1,6 +1,6 @@
 import { parseUrl } from "@holdfast/sdk/internal";
 
-/** Detects private network addresses, so a misconfiguration can't make the service send requests to them. */
+// Detects private network addresses, so a misconfiguration can't make the service send requests to them.
 
 /** Hostnames that only resolve on a private network. Names without a dot are also treated as private. */
 const PRIVATE_HOSTNAME_PATTERN =

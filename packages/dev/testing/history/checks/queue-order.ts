@@ -79,7 +79,7 @@ function mayLeaveQueue(
 /** The server's clock may be 1% faster. */
 const FAST_CLOCK_FACTOR = 0.99;
 
-/** Whether the wait was over by `at`. If `waitMs` is unknown, any call that ended counts. */
+/** Whether the wait was over by `timestamp`. If `waitMs` is unknown, any call that ended counts. */
 function hasGivenUp({ invoked, ended }: OperationRecord, timestamp: number, toleranceMs: number): boolean {
   const { waitMs } = invoked;
   if (waitMs === undefined) return ended !== undefined;

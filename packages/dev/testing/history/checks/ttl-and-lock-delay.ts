@@ -75,8 +75,8 @@ export const lockDelayCheck: HistoryCheck = checkEachLock(
 );
 
 /**
- * Returns the operation's lease on the server at time `at`. Returns `undefined` if there's none, or if the server may
- * have lost data or had a clock jump since the call started.
+ * Returns the operation's lease on the server at `timestamp`. Returns `undefined` if there's none, or if the server
+ * may have lost data or had a clock jump since the call started.
  */
 function holderAt(lock: LockHistory, { op, invoked }: OperationRecord, timestamp: number) {
   if (lock.history.faults.exclusion.overlap(invoked.at, timestamp)) return undefined;

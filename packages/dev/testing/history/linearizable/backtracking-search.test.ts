@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { OperationRecord } from "../operation-record.ts";
 import { searchForLinearization } from "./backtracking-search.ts";
 import type { SearchOperation } from "./candidate-state.ts";
-import { StepBudget } from "./search-step-limit.ts";
+import { StepBudget } from "./step-budget.ts";
 
 const record = { op: "?" } as OperationRecord;
 const NEVER = Number.POSITIVE_INFINITY;

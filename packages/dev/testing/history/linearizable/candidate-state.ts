@@ -2,7 +2,7 @@ import type { HistoryEvent } from "../event-types.ts";
 import { countWhile, Intervals } from "../fault-intervals.ts";
 import { exclusionExemptFrom, type LockHistory } from "../history.ts";
 import { clampWeight, type OperationRecord } from "../operation-record.ts";
-import type { StepBudget } from "./search-step-limit.ts";
+import type { StepBudget } from "./step-budget.ts";
 
 /** An immutable candidate state: who holds the lock and what's still undecided. */
 export interface CandidateState {

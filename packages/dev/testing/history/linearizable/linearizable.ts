@@ -3,7 +3,7 @@ import type { HistoryEvent, Operation } from "../event-types.ts";
 import { type History, readHistory } from "../history.ts";
 import { type SearchFailure, searchForLinearization } from "./backtracking-search.ts";
 import { findCapacity, type LockModel, listSearchItems } from "./candidate-state.ts";
-import { StepBudget } from "./search-step-limit.ts";
+import { StepBudget } from "./step-budget.ts";
 
 /** Options for {@link linearizable}. */
 export interface LinearizableOptions {

@@ -1,5 +1,5 @@
 -- The job record holds state shared by all of a job's occurrences. If a newer version wrote the record,
--- `Job.read` returns nil, which makes the recording functions no-ops.
+-- `Job.read` returns nil, which only `Job.record_success` and `Job.record_failure` accept (as a no-op).
 local Clock = require('locks.server-clock')
 local Hash = require('runs.hash-fields')
 local Ttl = require('runs.ttl')
@@ -46,7 +46,8 @@ local JOB_FIELDS = {
   Hash.number('lives_until', 'lives', 0),
 }
 
--- Returns nil if a newer version wrote the record. See run-history.lua for `order_key` and `runs_key`.
+-- Returns nil if `key` is nil or a newer version wrote the record. See run-history.lua for `order_key` and
+-- `runs_key`.
 function Job.read(key, order_key, runs_key)
   if not key then return nil end
   local job = Hash.read(key, JOB_FIELDS)

@@ -17,24 +17,24 @@ export async function runMountedStep(
   c: Context,
   wrappedStep: (c: Context, next: Next) => unknown,
   next: Next,
-  middlewareCall: StepRun,
+  stepRun: StepRun,
 ): Promise<unknown> {
   let hasCalledNext = false;
   let isOwnResponse = false;
   const hasOtherStepResponded = () => c.finalized && !isOwnResponse && !hasCalledNext;
   const getPreemptedResponse = () =>
-    middlewareCall.isLateResponse && hasOtherStepResponded() ? middlewareCall.response : undefined;
+    stepRun.isLateResponse && hasOtherStepResponded() ? stepRun.response : undefined;
 
   function respond(response: Response): void {
-    middlewareCall.isLateResponse = hasOtherStepResponded();
-    recordMountedResponse(c, middlewareCall, response);
-    if (!middlewareCall.isLateResponse) {
+    stepRun.isLateResponse = hasOtherStepResponded();
+    recordMountedResponse(c, stepRun, response);
+    if (!stepRun.isLateResponse) {
       c.res = response;
       isOwnResponse = true;
-    } else if (middlewareCall.thrown) {
+    } else if (stepRun.thrown) {
       // Another step has already responded, but set `c.res` anyway, because Hono lets an error response replace an
       // existing response.
-      middlewareCall.response = copyErrorResponse(response);
+      stepRun.response = copyErrorResponse(response);
       c.res = response;
     }
   }
@@ -45,7 +45,7 @@ export async function runMountedStep(
       return (key === "res" && getPreemptedResponse()) || Reflect.get(c, key);
     },
     set(_, key, value) {
-      if (key === "error") middlewareCall.thrown = { error: value };
+      if (key === "error") stepRun.thrown = { error: value };
       // `c.res = undefined` sets `c.finalized`. Record that this step did it, or it would look like another step
       // responded.
       if (key === "res" && !value && !hasOtherStepResponded()) isOwnResponse = true;

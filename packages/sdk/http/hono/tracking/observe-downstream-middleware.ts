@@ -20,7 +20,7 @@ import {
 
 export interface StepObserver {
   /** Called when a step or its `next` call starts. Returns a function to call when it ends. */
-  open(middlewareCall?: StepRun): () => void;
+  beginCall(stepRun?: StepRun): () => void;
   /** Whether an intermediate middleware responded while the handler was still running. */
   hasRespondedEarly(): boolean;
   /** False if the next step must be skipped because its lock or key is gone. */
@@ -54,7 +54,7 @@ function wrapRouterEntry(routerEntry: RouterEntry): void {
 
 async function runStep(c: Context, [stepHandler, { handler }]: RouterEntry, next: Next): Promise<unknown> {
   const activeObservers = observersByContext.get(c) ?? [];
-  const middlewareCall = beginStepRun(c, describeStep(c));
+  const stepRun = beginStepRun(c, describeStep(c));
   const errorBeforeStep = c.error;
   const canStart = activeObservers.every((observer) => observer.canStartStep());
   const isInMountedApp = canStart && "__COMPOSED_HANDLER" in handler;
@@ -62,13 +62,11 @@ async function runStep(c: Context, [stepHandler, { handler }]: RouterEntry, next
   function callStep(stepNext: Next): unknown {
     // The client gets the timeout's response. This one tells any other observer that nothing was done.
     if (!canStart) return new Response(null, { status: 408 });
-    return isInMountedApp
-      ? runMountedStep(c, stepHandler, stepNext, middlewareCall)
-      : stepHandler(c, stepNext);
+    return isInMountedApp ? runMountedStep(c, stepHandler, stepNext, stepRun) : stepHandler(c, stepNext);
   }
 
-  async function withObservers<T>(fn: () => Promise<T>, startedMiddlewareCall?: StepRun): Promise<T> {
-    const closeCallbacks = activeObservers.map((observer) => observer.open(startedMiddlewareCall));
+  async function withObservers<T>(fn: () => Promise<T>, startedStepRun?: StepRun): Promise<T> {
+    const closeCallbacks = activeObservers.map((observer) => observer.beginCall(startedStepRun));
     try {
       return await fn();
     } finally {
@@ -80,7 +78,7 @@ async function runStep(c: Context, [stepHandler, { handler }]: RouterEntry, next
     // If the next step throws, the `next` call stays pending until `onError` has handled the error.
     const result = await runWithIsolatedHeaders(c, callStep, () => withObservers(next)).catch(
       (error: unknown) => {
-        recordStepError(c, middlewareCall, error);
+        recordStepError(c, stepRun, error);
         throw error;
       },
     );
@@ -88,12 +86,12 @@ async function runStep(c: Context, [stepHandler, { handler }]: RouterEntry, next
     // early.
     const stepResult = isInMountedApp ? undefined : result;
     if (
-      !middlewareCall.response &&
+      !stepRun.response &&
       (stepResult || !activeObservers.some((observer) => observer.hasRespondedEarly()))
     )
-      recordStepEnd(c, middlewareCall, stepResult, errorBeforeStep);
+      recordStepEnd(c, stepRun, stepResult, errorBeforeStep);
     return result;
-  }, middlewareCall);
+  }, stepRun);
 }
 
 function describeStep(c: Context): Step {

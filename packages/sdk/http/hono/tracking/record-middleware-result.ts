@@ -28,7 +28,7 @@ export interface StepRun extends Step {
 export type ResponseHead = Pick<Response, "status" | "headers">;
 
 export function beginStepRun(c: Context, step: Step): StepRun {
-  const middlewareCall = {
+  const stepRun = {
     ...step,
     hasSubsteps: false,
     isCombinedStep: false,
@@ -36,74 +36,68 @@ export function beginStepRun(c: Context, step: Step): StepRun {
     isLateResponse: false,
   };
   onSubstepStart(c, () => {
-    middlewareCall.hasSubsteps = true;
-    middlewareCall.isCombinedStep = step.isLastInRoute;
+    stepRun.hasSubsteps = true;
+    stepRun.isCombinedStep = step.isLastInRoute;
   });
-  return middlewareCall;
+  return stepRun;
 }
 
-export function recordStepEnd(
-  c: Context,
-  middlewareCall: StepRun,
-  result: unknown,
-  errorBeforeStep: unknown,
-): void {
+export function recordStepEnd(c: Context, stepRun: StepRun, result: unknown, errorBeforeStep: unknown): void {
   if (result) {
     const response = result as Response;
-    middlewareCall.isLateResponse = c.finalized && !isSameResponse(response, c.res);
-    recordStepResponse(c, middlewareCall, response, hasErrorWithoutResponse(c));
+    stepRun.isLateResponse = c.finalized && !isSameResponse(response, c.res);
+    recordStepResponse(c, stepRun, response, hasErrorWithoutResponse(c));
   } else if (c.finalized && c.error === errorBeforeStep) {
     // A combined step returns nothing, so `c.res` may come from a timeout inside it. Don't record that as the step's
     // own failure, which could release the key.
-    if (middlewareCall.isCombinedStep) middlewareCall.response = c.res;
-    else recordStepResponse(c, middlewareCall, c.res);
+    if (stepRun.isCombinedStep) stepRun.response = c.res;
+    else recordStepResponse(c, stepRun, c.res);
   }
 }
 
 /** A step in a mounted app handles its own errors, so the response may be an error response. */
-export function recordMountedResponse(c: Context, middlewareCall: StepRun, response: Response): void {
-  recordStepResponse(c, middlewareCall, response, !middlewareCall.thrown && hasErrorWithoutResponse(c));
-  if (middlewareCall.thrown)
-    recordStepFailure(c, middlewareCall, responseHeadForError(middlewareCall.thrown.error));
+export function recordMountedResponse(c: Context, stepRun: StepRun, response: Response): void {
+  recordStepResponse(c, stepRun, response, !stepRun.thrown && hasErrorWithoutResponse(c));
+  if (stepRun.thrown) recordStepFailure(c, stepRun, responseHeadForError(stepRun.thrown.error));
 }
 
 /**
  * The failure status comes from the error itself. `onError` doesn't know what the handler did, so the status it chooses
  * must never release the key.
  */
-export function recordStepError(c: Context, middlewareCall: StepRun, error: unknown): void {
-  middlewareCall.thrown = { error };
-  middlewareCall.isLateResponse = c.finalized;
-  recordStepFailure(c, middlewareCall, responseHeadForError(error, readHeaders(c)));
+export function recordStepError(c: Context, stepRun: StepRun, error: unknown): void {
+  stepRun.thrown = { error };
+  stepRun.isLateResponse = c.finalized;
+  recordStepFailure(c, stepRun, responseHeadForError(error, readHeaders(c)));
   const unsubscribe = onResponse(c, (response) => {
     unsubscribe();
     // Hono 5 wraps thrown values that aren't Errors.
     if (c.error !== error && c.error?.cause !== error) return;
-    middlewareCall.response = middlewareCall.isLateResponse ? copyErrorResponse(response) : response;
+    stepRun.response = stepRun.isLateResponse ? copyErrorResponse(response) : response;
   });
 }
 
 /** @param isDuringOtherError - If true, `onError` may have set the status and headers for another step's error. */
 export function recordStepResponse(
   c: Context,
-  middlewareCall: StepRun,
+  stepRun: StepRun,
   response: Response,
   isDuringOtherError = false,
 ): void {
-  middlewareCall.response = response;
+  stepRun.response = response;
   recordStepFailure(
     c,
-    middlewareCall,
+    stepRun,
     isDuringOtherError && response.status >= 400 ? responseHeadForError(undefined) : response,
   );
 }
 
-function recordStepFailure(c: Context, middlewareCall: StepRun, { status, headers }: ResponseHead): void {
-  middlewareCall.failure = status >= 400 ? { status, headers: new Headers(headers) } : undefined;
+function recordStepFailure(c: Context, stepRun: StepRun, { status, headers }: ResponseHead): void {
+  stepRun.failure = status >= 400 ? { status, headers: new Headers(headers) } : undefined;
   // Drop Retry-After if it may have been inherited, either from before this step or from a response produced while it
   // ran.
-  if (middlewareCall.inheritsRetryAfter || (middlewareCall.isLateResponse && hasRetryAfter(c)))
-    middlewareCall.failure?.headers.delete("retry-after");
+  if (stepRun.inheritsRetryAfter || (stepRun.isLateResponse && hasRetryAfter(c)))
+    stepRun.failure?.headers.delete("retry-after");
 }
 
 /**

@@ -24,6 +24,10 @@ export interface HandlerTracker {
   readonly ended: Promise<HandlerOutcome>;
 }
 
+/**
+ * `mayStillRun` implies that `error` is an `HTTPException`. `isResponseHidden` implies that there's no
+ * `handlerResponse` or `error`, so those two flags are never both true.
+ */
 export interface HandlerOutcome {
   /** The response from the innermost step that ran, or `onError`'s response to its error. `undefined` if unknown. */
   readonly handlerResponse: Response | undefined;
@@ -69,7 +73,7 @@ export function trackHandler(
   // Until a later step starts, the current step is the innermost one. It includes any code that's combined with this
   // middleware, for example with `every()`. If no step follows, that combined code is the handler.
   let innermostStep = observeDownstreamSteps(c, {
-    open,
+    beginCall,
     canStartStep,
     hasRespondedEarly: () => hasRespondedEarly,
   });
@@ -83,13 +87,13 @@ export function trackHandler(
     return hasReportedSuccess || isStillProtected(outcome);
   }
 
-  function open(middlewareCall?: StepRun): () => void {
-    innermostStep = middlewareCall ?? innermostStep;
+  function beginCall(stepRun?: StepRun): () => void {
+    innermostStep = stepRun ?? innermostStep;
     pendingCallCount++;
     return () => {
-      if (middlewareCall?.thrown) downstreamErrors.add(middlewareCall.thrown.error);
+      if (stepRun?.thrown) downstreamErrors.add(stepRun.thrown.error);
       // The request has no response yet, so an error in `c.error` can't be one that replaced a response.
-      else if (middlewareCall && !c.finalized) downstreamErrors.add(c.error);
+      else if (stepRun && !c.finalized) downstreamErrors.add(c.error);
       finishPendingCall();
     };
   }

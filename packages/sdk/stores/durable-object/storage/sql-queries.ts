@@ -94,8 +94,8 @@ function finishedTaskCondition(): string {
 const MAX_PAGE_ROWS = 20_000;
 
 /**
- * Returns about `count` record addresses from `start` up to but excluding `end`, skipping finished tasks. `next` is set
- * if more may follow.
+ * Returns about `pageSize` record addresses from `startAddress` up to but excluding `endAddress`, skipping finished
+ * tasks. `next` is set if more may follow.
  */
 export function listAddresses(
   storage: Storage,
@@ -115,8 +115,8 @@ export function listAddresses(
 }
 
 /**
- * Summarizes the first `count` rows in a single result row, because passing a row to JavaScript is slower than reading
- * it in SQLite.
+ * Summarizes the first `maxRows` rows in a single result row, because passing a row to JavaScript is slower than
+ * reading it in SQLite.
  */
 function summarizeRowIds(storage: Storage, startAddress: number, endAddress: number, maxRows: number) {
   type RowIdSummary = { count: number; last: number; listed: string };

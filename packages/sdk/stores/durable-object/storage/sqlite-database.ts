@@ -2,9 +2,9 @@ import { ignoreUnreadable } from "../../../core/commands/lock-scripts.ts";
 import type { CommandContext, Database, TableName } from "../../memory/database/database.ts";
 import type { ExpiringValue, KeyPage, Table } from "../../memory/database/expiring-table.ts";
 import type { Storage } from "../cloudflare-types.ts";
-import { WorkingRecord } from "./editable-record-copy.ts";
 import { addressRangeOf, recordAddressOf } from "./record-row-ids.ts";
 import { listAddresses } from "./sql-queries.ts";
+import { WorkingRecord } from "./working-record.ts";
 
 /**
  * One command's view of the database. Reads records on demand and defers all writes until `save`. Addresses don't

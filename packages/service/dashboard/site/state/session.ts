@@ -2,7 +2,7 @@ import { type Signal, signal } from "@preact/signals";
 import type { Me } from "../../../protocol/index.ts";
 import { Api, ApiError, type Credentials } from "../api/client.ts";
 
-/** The key is stored only for this tab, until the tab closes. */
+// The key is stored only for this tab, until the tab closes.
 
 /** There is no list of tenants, so the operator enters the name. */
 export const TENANT_PATTERN = "[a-z0-9](?:[a-z0-9\\-]{0,30}[a-z0-9])?";

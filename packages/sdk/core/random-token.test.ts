@@ -1,6 +1,6 @@
 import { describe, expect, it, vi } from "vitest";
-import { systemClock } from "../clock.ts";
-import { randomToken } from "./acquire-attempt-fields.ts";
+import { systemClock } from "./clock.ts";
+import { randomToken } from "./random-token.ts";
 
 const bytes = (fill: (i: number) => number) => ({
   ...systemClock,
