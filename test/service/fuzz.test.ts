@@ -1,3 +1,4 @@
+import { setImmediate } from "node:timers/promises";
 import { Ajv2020, type ValidateFunction } from "ajv/dist/2020.js";
 import fc from "fast-check";
 import type { Hono } from "hono";
@@ -190,6 +191,9 @@ test("every response to a random request matches the OpenAPI spec", { timeout: 1
   for (const operation of operations)
     await fc.assert(
       fc.asyncProperty(drawRequest(document, operation, OPERATOR_KEY), async (drawn) => {
+        // Generating requests is slow, and some need no I/O. If they blocked the event loop for seconds, the gateway would
+        // then close an idle connection just as the service reused it.
+        await setImmediate();
         const { path, value: _, ...init } = drawn;
         const response = await app.request(`http://locks.example${path}`, init);
         const isStream = response.headers.get("content-type")?.startsWith("text/event-stream");
