@@ -1,7 +1,7 @@
 import { raceTimeout } from "../clock.ts";
 import type { RunOptions } from "../store/store.ts";
 import { findRepeatedValue, nthLargest } from "./majority-math.ts";
-import { failedVoteOutcome, type TryOutcome } from "./no-majority-outcome.ts";
+import { failedVoteOutcome, type QuorumTryOutcome } from "./no-majority-outcome.ts";
 import { deductClockDrift, type QuorumClient, type QuorumNode } from "./quorum.ts";
 import { createRequestRound } from "./send-to-nodes.ts";
 import { type QuorumAcquireTry, type VoteResult, withdrawVote } from "./vote.ts";
@@ -22,7 +22,7 @@ export async function acquireMajority(
   firstNode: QuorumNode | undefined,
   slowNodeWaitFactor: number,
   options: RunOptions,
-): Promise<TryOutcome> {
+): Promise<QuorumTryOutcome> {
   const voteCollector = new VoteCollector(client, acquireTry, slowNodeWaitFactor, options);
   const firstVote = firstNode && (await voteCollector.request(firstNode));
   if (firstVote?.vote === "no") {
@@ -30,7 +30,7 @@ export async function acquireMajority(
     return { status: "held", blocked, freeInMs, heldForMs, serverNow, rejectedBy: firstNode };
   }
 
-  let outcome: TryOutcome;
+  let outcome: QuorumTryOutcome;
   try {
     outcome =
       (await tryWinMajority(client, acquireTry, voteCollector)) ??
@@ -50,7 +50,7 @@ async function tryWinMajority(
   client: QuorumClient,
   acquireTry: QuorumAcquireTry,
   voteCollector: VoteCollector,
-): Promise<TryOutcome | undefined> {
+): Promise<QuorumTryOutcome | undefined> {
   try {
     const voters = await voteCollector.collectVotes();
     if (!voters) return undefined;

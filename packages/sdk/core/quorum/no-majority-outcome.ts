@@ -4,7 +4,7 @@ import { noMajorityError } from "./node-errors.ts";
 import type { Quorum, QuorumNode } from "./quorum.ts";
 import type { VoteResult } from "./vote.ts";
 
-export type TryOutcome =
+export type QuorumTryOutcome =
   | Extract<AcquireAllReply, { status: "granted" | "ended" }>
   | (Extract<AcquireAllReply, { status: "held" }> & {
       /**
@@ -19,7 +19,10 @@ export type TryOutcome =
  *
  * @throws HoldfastError if too few nodes voted.
  */
-export function failedVoteOutcome(quorum: Quorum, votes: ReadonlyMap<QuorumNode, VoteResult>): TryOutcome {
+export function failedVoteOutcome(
+  quorum: Quorum,
+  votes: ReadonlyMap<QuorumNode, VoteResult>,
+): QuorumTryOutcome {
   const { majority, nodes } = quorum;
   const nodeVotes = [...votes].map(([node, vote]) => ({ node, ...vote }));
   const errors = nodeVotes.flatMap((vote) => ("error" in vote ? [vote.error] : []));
