@@ -6,7 +6,10 @@ import type { Grant, Result } from "./contention-demo.ts";
 const LABEL_WIDTH = 21;
 const VALUE_WIDTH = 11;
 
-export const GRANT_HEADER: string = styleText("dim", grantColumns("#", "client", "fence", "waited", "held"));
+export const GRANT_HEADER: string = styleText(
+  "dim",
+  grantColumns("#", "client", "fencing token", "waited", "held"),
+);
 
 export function grantLine({ position, client, via, fence, waitedMs, heldMs }: Grant): string {
   const line = grantColumns(String(position), client, String(fence), formatMs(waitedMs), formatMs(heldMs));

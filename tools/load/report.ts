@@ -38,7 +38,7 @@ export function formatSample(sample: Sample): string {
   return `${minutes.toFixed(1)} min: ${total(sample.cycles)} cycles, ${violations} violations, ${engine.keys} keys, MB ${memory.join(", ")}`;
 }
 
-/** A run can pass with memory growth over its limit, so the result says when that happened. */
+/** Growth over the limit passes if the memory is given back, so the result says when that happened. */
 function formatResult({ problems, trends }: LoadReport): string {
   if (problems.length > 0) return `**Failed.**\n\n${problems.map((problem) => `- ${problem}`).join("\n")}`;
   const overLimit = trends
@@ -62,7 +62,7 @@ function formatClients({ options, conditions }: LoadReport): string {
 function formatRates({ rates }: LoadReport): string {
   const [baseline] = rates;
   const table = markdownTable(
-    ["", "requests/s", "p50", "p99", "requests/s ÷ bare", "p50 ÷ bare"],
+    ["", "requests/s", "p50", "p99", "requests/s vs. bare", "p50 vs. bare"],
     rates.map(({ what, perSecond, p50, p99 }) => [
       what,
       formatNumber(Math.round(perSecond)),
