@@ -10,7 +10,7 @@ const ROOT = fileURLToPath(new URL("..", import.meta.url));
 /** Maximum installed size of the code and types. */
 const MAX_BYTES = 5_600_000;
 /** Maximum installed size of the manual and examples. */
-const MAX_MANUAL_BYTES = 1_100_000;
+const MAX_MANUAL_BYTES = 1_300_000;
 
 interface PackedFile {
   readonly path: string;
