@@ -1,4 +1,5 @@
 import { closeSync, openSync, readSync } from "node:fs";
+import { findShortNamedCredentials } from "@holdfast/sdk/internal";
 import { parse } from "dotenv";
 import { isDedicatedDatabaseVariable, isHoldfastVariable } from "./env-variable-names.ts";
 import { EXIT, Failure } from "./failures-and-exit-codes.ts";
@@ -42,6 +43,11 @@ export function readConnectionFile(file: string): Record<string, string> {
     );
   const text = decodeText(bytes);
   const variables = parseVariables(text);
+  if (hasMisdecodedSetting(text, variables))
+    throw new Failure(
+      EXIT.config,
+      `--connection: ${JSON.stringify(file)} mixes encodings, such as UTF-8 and UTF-16, which hides a setting. Recreate it as UTF-8.`,
+    );
   for (const [i, line] of text.split("\n").entries()) {
     const name = findSettingName(line);
     if (name !== undefined && !wasParsed(line, name, variables))
@@ -90,6 +96,18 @@ function findSettingName(line: string): string | undefined {
 function wasParsed(line: string, name: string, variables: Record<string, string>): boolean {
   const lineValue = parseVariables(line)[name];
   return lineValue !== undefined && !/^["'`]/.test(lineValue) && variables[name] !== undefined;
+}
+
+/** Whether text in a second encoding, such as a line appended by PowerShell 5's `>>`, would change one of our settings. */
+function hasMisdecodedSetting(text: string, variables: Record<string, string>): boolean {
+  // Misdecoded as UTF-8, ASCII text is interleaved with NULs. As UTF-16, each pair of bytes becomes one wide character.
+  const wideText = text.replace(/[\0-\xff]+/g, "\n");
+  const wideBytes = [Buffer.from(wideText, "utf16le"), Buffer.from(wideText, "utf16le").swap16()];
+  const hiddenText = [...(text.match(/.?\0.*/g) ?? []), ...wideBytes].join("\n").replace(/[^\t\n\r -~]/g, "");
+  const intended = { ...variables, ...parseVariables(hiddenText) };
+  const shortNames = Object.values(findShortNamedCredentials(intended)?.names ?? {});
+  const names = [...hiddenText.split(/[\n\r]+/).map(findSettingName), ...shortNames];
+  return names.some((name) => name !== undefined && intended[name] !== (variables[name] ?? ""));
 }
 
 /** Checking the size first wouldn't work for a pipe or device, which doesn't have one. */

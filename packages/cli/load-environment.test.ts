@@ -102,6 +102,47 @@ describe("env file formats", () => {
   });
 });
 
+const ENCODERS = Object.entries<(text: string) => Buffer>({
+  "UTF-8": (text) => Buffer.from(text),
+  "UTF-16LE": utf16,
+  "UTF-16BE": (text) => utf16(text).swap16(),
+});
+
+describe.each(ENCODERS)("an env file in %s", (encoding, encode) => {
+  it("is read if it has non-Latin comments and trailing NULs", async () => {
+    const text = `${LINES}# 上海 doesn’t use HOLDFAST_NAMESPACE=old\nHOLDFAST_NAMESPACE=shop\n\0\0`;
+    expect(await read(encode(text), ["HOLDFAST_NAMESPACE"])).toEqual(["shop"]);
+  });
+
+  describe.each(ENCODERS.filter(([other]) => other !== encoding))("with %s appended", (_, encodeOther) => {
+    it.each([
+      [LINES, "HOLDFAST_NAMESPACE=shop\r\n"],
+      [LINES, "\u{feff}HOLDFAST_NAMESPACE=shop"],
+      [LINES, "# für alle\r\nexport HOLDFAST_NAMESPACE='shop'\r\n"],
+      [LINES, `${TOKEN}=rotated\n`],
+      [
+        `UPSTASH_REDIS_URL=${url}\nUPSTASH_REDIS_TOKEN=s3cret\n`,
+        "UPSTASH_REDIS_URL=https://us1.upstash.io\n",
+      ],
+    ])("is rejected if %j would lose %j", async (start, appended) => {
+      await expect(read(Buffer.concat([encode(start), encodeOther(appended)]))).rejects.toThrow(
+        /mixes encodings.* Recreate it as UTF-8/,
+      );
+      await expect(read(encode(start + appended))).resolves.toBeDefined();
+    });
+
+    it.each([
+      "\r\n",
+      "# HOLDFAST_NAMESPACE=shop\r\n",
+      "STRIPE_KEY=sk_test\r\n",
+      "UPSTASH_REDIS_URL=rediss://eu1.upstash.io\r\n",
+      `${TOKEN}=s3cret\r\n`,
+    ])("is read if the appended %j changes no setting", async (appended) => {
+      expect(await read(Buffer.concat([encode(LINES), encodeOther(appended)]))).toEqual([url, "s3cret"]);
+    });
+  });
+});
+
 it.each([
   ["the quotes left by docker --env-file", `"${url}"`, `'s3cret'`],
   ["the carriage returns left by `. ./.env`", `${url}/\r`, "s3cret\r"],
