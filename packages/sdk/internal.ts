@@ -37,7 +37,12 @@ export { networkFailure } from "./core/store/fetch-failure.ts";
 export { safeErrorMessage, withExplanation } from "./core/store/redact-secrets.ts";
 export { withTimeLimit } from "./core/store/request-timeout.ts";
 export { KEY_LOCKING_UNSUPPORTED_ERROR } from "./core/store/script-runner.ts";
-export { findRefusalReason, isDatabaseStoppedError, isUnavailableError } from "./core/store/server-error.ts";
+export {
+  findRefusalReason,
+  isDatabaseStoppedError,
+  isUnavailableError,
+  isUnknownRedisError,
+} from "./core/store/server-error.ts";
 export { NoStreamsError } from "./core/store/subscribe.ts";
 export { isTcpUrl } from "./core/store/validate-credentials.ts";
 export { checkKnown } from "./core/validate-arguments.ts";

@@ -165,6 +165,11 @@ export function isProxyError(errorLine: string): boolean {
   return !/^[A-Z]+( |$)/.test(errorLine) && !classifyServerError(errorLine);
 }
 
+/** Whether an error is unrecognized but starts with a code, like Redis's own errors. */
+export function isUnknownRedisError(errorLine: string): boolean {
+  return !classifyServerError(errorLine) && !isProxyError(errorLine);
+}
+
 /** Whether `serverError` reports an error from Redis as `unavailable`. Only its HTTP status can classify a proxy's. */
 export function isUnavailableError(errorLine: string): boolean {
   const rule = classifyServerError(errorLine);

@@ -1,6 +1,12 @@
-import { createStatusFinder, type FindStatus, isQueuedReply } from "@holdfast/sdk/internal";
+import {
+  createStatusFinder,
+  type FindStatus,
+  isQueuedReply,
+  isUnknownRedisError,
+} from "@holdfast/sdk/internal";
 import { Redis, type Requester, type UpstashRequest } from "@upstash/redis/cloudflare";
 import { describeErrorPage, describeFetchError } from "../outbound-request-errors.ts";
+import { Problem } from "../problem-response.ts";
 import { type Command, DATABASE_TIMEOUT_MS, DatabaseUnavailable, QueuedReply } from "./database-replies.ts";
 
 export type CommandReply = { readonly result?: unknown; readonly error?: string };
@@ -91,11 +97,28 @@ async function explainFailure(
   findStatus: FindStatus,
 ): Promise<Error> {
   // These errors quote the response body.
-  if (error.name === "UpstashJSONParseError" || error.name === "SyntaxError")
-    return new DatabaseUnavailable(describeErrorPage(error.message));
+  if (error.name === "UpstashJSONParseError" || error.name === "SyntaxError") {
+    const explanation = describeErrorPage(error.message);
+    return (await findAccessDenial(url, token, explanation)) ?? new DatabaseUnavailable(explanation);
+  }
   if (error.name !== "UpstashError")
     return new DatabaseUnavailable(describeFetchError(error, url, token, JSON.stringify(body)));
   const [errorLine = ""] = error.message.split(", command was: ", 1);
+  if (isUnknownRedisError(errorLine)) return (await findAccessDenial(url, token)) ?? error;
   const status = await findStatus(errorLine, AbortSignal.timeout(DATABASE_TIMEOUT_MS));
   return status ? new DatabaseUnavailable(`HTTP ${status}`) : error;
+}
+
+/** Sends a `PING` to see the status that the client hides. If a 401 passed for an outage, callers could fail open. */
+async function findAccessDenial(url: string, token = "", explanation = ""): Promise<Problem | undefined> {
+  const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
+  const signal = AbortSignal.timeout(DATABASE_TIMEOUT_MS);
+  const response = await fetch(url, { method: "POST", headers, body: '["PING"]', signal }).catch(() => {});
+  response?.body?.cancel().catch(() => {});
+  if (response?.status !== 401 && response?.status !== 403) return undefined;
+  const advice = explanation || "check the database's token";
+  return new Problem(
+    "refused",
+    `The database rejected this service with HTTP ${response.status}: ${advice}.`,
+  );
 }
