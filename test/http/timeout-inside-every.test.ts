@@ -1,5 +1,5 @@
 import { type Context, type Handler, Hono, type MiddlewareHandler } from "hono";
-import { every } from "hono/combine";
+import { every, except } from "hono/combine";
 import { HTTPException } from "hono/http-exception";
 import { timeout } from "hono/timeout";
 import { describe, expect, it, vi } from "vitest";
@@ -85,6 +85,22 @@ onEveryEngine("a timeout inside Hono's every()", (fixture) => {
     };
     const result = await timeOutThenRetry((slow) => [always200, every(lock(), throwAfterTimeout(408), slow)]);
     expect(result).toEqual({ ...ONLY_RETRY_RUNS, first: 200 });
+  });
+
+  describe.each([
+    ["every()", every],
+    ["except()", (...steps: MiddlewareHandler[]) => except("/health", ...steps)],
+  ])("with both of our middlewares inside %s", (_, combine) => {
+    const timed = () => ({ ...options(), timeoutMs: 500 });
+    it.each([
+      ["idempotency", () => [lock(), idempotency(timed())]],
+      ["lockRoute", () => [guard(), lockRoute(fixture.name(), timed())]],
+    ])("the work finishes once and is replayed if the inner %s reaches its timeoutMs", async (_, create) => {
+      const debit = vi.fn<MiddlewareHandler>((_, next) => next());
+      const result = await timeOutThenRetry((slow) => [combine(...create(), debit, slow)]);
+      expect(result).toEqual({ first: 504, lateRuns: 1, retry: 200, runs: 1 });
+      expect(debit).toHaveBeenCalledOnce();
+    });
   });
 
   it("a lock acquired after the idempotency key was released is freed for the retry", async () => {

@@ -79,7 +79,8 @@ const KNOWN_OPTIONS = [
  * the response's last byte is sent, so it's free once the client has the response. If the store is unresponsive, the
  * response is sent within a second and the release continues in the background. If a timeout responds first or the
  * client disconnects from a stream, the lock is held until the handler and its response body finish. If other
- * middleware hides when they finish, such as by dropping a stream, the lock is held for `maxHoldMs`.
+ * middleware hides when they finish, such as by dropping a stream, the lock is held for `maxHoldMs`. Prefer
+ * `timeoutMs` to a handwritten upstream timeout that returns a response, which can release the lock during a stream.
  *
  * A disconnect doesn't cancel a stream, so use `c.req.raw.signal` to stop infinite streams. Unless a response is marked
  * as a stream (as by `streamText` and `streamSSE`), its first 64 KB are buffered before sending. If the lease is lost
