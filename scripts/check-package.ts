@@ -20,7 +20,10 @@ interface PackedFile {
 const folder = mkdtempSync(join(tmpdir(), "holdfast-pack-"));
 try {
   const packOutput = runCommand("npm", ["pack", "--json", "--ignore-scripts", "--pack-destination", folder]);
-  const [{ filename, files }] = JSON.parse(packOutput) as [{ filename: string; files: PackedFile[] }];
+  // npm 12 prints an object keyed by package name, and earlier versions print an array.
+  const [{ filename, files }] = Object.values(JSON.parse(packOutput)) as [
+    { filename: string; files: PackedFile[] },
+  ];
   const file = join(folder, filename);
   const manualBytes = sizeOf(files.filter(({ path }) => /^(docs|examples)\//.test(path)));
   const codeBytes = sizeOf(files) - manualBytes;
@@ -54,7 +57,9 @@ function findBrokenLinks(packedPaths: readonly string[]): string[] {
 }
 
 function runCommand(command: string, args: readonly string[]): string {
-  const { status, stdout, stderr } = spawnSync(command, args, { cwd: ROOT, encoding: "utf8" });
+  // npm 10 runs `prepare` despite `--ignore-scripts`, which would rebuild `dist` while other checks use it.
+  const env = { ...process.env, HOLDFAST_BUILD: "later" };
+  const { status, stdout, stderr } = spawnSync(command, args, { cwd: ROOT, env, encoding: "utf8" });
   if (status !== 0) throw new Error(`${command} failed:\n${stdout}${stderr}`);
   return stdout;
 }

@@ -2,7 +2,7 @@
 // only Node 20 and npm may be available.
 import { install } from "./workspace.mjs";
 
-// `install` in workspace.mjs sets this variable to defer the build until a task needs it.
+// Our scripts set this variable when they install the workspace or pack an existing build.
 if (process.env.HOLDFAST_BUILD !== "later") {
   install("build");
   const { register } = await import("tsx/esm/api");

@@ -1,7 +1,7 @@
 // Installs the workspace and runs its tools with only Node 20 and npm. It's JavaScript because Node 20 can't load
 // TypeScript.
 import { spawnSync } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync, mkdirSync, readFileSync, realpathSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import { env, execPath, exit, platform } from "node:process";
 import { fileURLToPath } from "node:url";
@@ -29,6 +29,7 @@ env.PATH = [join(ROOT, "node_modules/.bin"), env.PATH].join(delimiter);
  * @param {"workspace" | "build"} target
  */
 export function install(target) {
+  createGlobalPackageFolders();
   const isFullInstall = existsSync(join(ROOT, "node_modules/turbo"));
   const isInstalled =
     isFullInstall || (target === "build" && existsSync(join(ROOT, "scripts/node_modules/tsx")));
@@ -50,10 +51,21 @@ export function install(target) {
     shell: platform === "win32",
   };
   // npx takes seconds to scan a full install, so try the workspace's own pnpm first.
-  if (isFullInstall && spawnSync("pnpm", args, options).status === 0) return;
-  const npxArgs = ["--yes", "--prefer-offline", packageManager, ...args];
-  const { status, stdout, stderr, error } = spawnSync("npx", npxArgs, options);
-  if (status !== 0) fail(`pnpm install failed: ${error?.message ?? `\n${stdout}${stderr}`}`);
+  if (!isFullInstall || spawnSync("pnpm", args, options).status !== 0) {
+    const npxArgs = ["--yes", "--prefer-offline", packageManager, ...args];
+    const { status, stdout, stderr, error } = spawnSync("npx", npxArgs, options);
+    if (status !== 0) fail(`pnpm install failed: ${error?.message ?? `\n${stdout}${stderr}`}`);
+  }
+  // The install may have added a Node.
+  createGlobalPackageFolders();
+}
+
+/** npm 10's `npx` crashes unless there's a `lib` folder next to Node's `bin`, and a Node installed from npm has none. */
+function createGlobalPackageFolders() {
+  for (const node of [execPath, join(ROOT, "node_modules/.bin/node")].filter(existsSync)) {
+    const [nodePackage] = /^.*\/node_modules\/[^/]+(?=\/bin\/node$)/.exec(realpathSync(node)) ?? [];
+    if (nodePackage) mkdirSync(join(nodePackage, "lib"), { recursive: true });
+  }
 }
 
 /**

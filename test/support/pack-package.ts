@@ -18,7 +18,9 @@ export async function packPackage(): Promise<string> {
   // Pack into a separate folder so that concurrent test files never see a partial tarball.
   const folder = mkdtempSync(join(PACKED_DIR, "partial-"));
   const args = ["pack", "--silent", "--ignore-scripts", "--pack-destination", folder];
-  await promisify(execFile)("npm", args, { cwd: ROOT });
+  // npm 10 runs `prepare` despite `--ignore-scripts`, which would rebuild `dist` while other tests use it.
+  const env = { ...process.env, HOLDFAST_BUILD: "later" };
+  await promisify(execFile)("npm", args, { cwd: ROOT, env });
   renameSync(join(folder, TARBALL_NAME), tarball);
   rmSync(folder, { recursive: true });
   return tarball;

@@ -19,7 +19,8 @@ type InstallMethod = [name: string, command: () => [string, ...string[]]];
 
 const ON_EVERY_MERGE: InstallMethod[] = [
   ["npm from a clone", () => ["sh", "-c", fromClone()]],
-  ["npm from Git", () => ["npm", "install", fromGit()]],
+  // npm 12 requires this flag, and npm 10 ignores it.
+  ["npm from Git", () => ["npm", "install", "--allow-git=all", fromGit()]],
   ["pnpm 12 from a tarball", () => ["npx", "--yes", "pnpm@12.21.0", "add", file()]],
   [
     "Yarn 4 from a tarball",
