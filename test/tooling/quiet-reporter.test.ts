@@ -8,7 +8,7 @@ const run = (title: string) => runSample(title, `--reporter=${REPORTER}`);
 it("a passing run prints progress and a summary, but no test titles or logs", () => {
   const { status, output } = run("a passing sample");
   expect(status, output).toBe(0);
-  expect(output).toContain("1 of 2 files finished");
+  expect(output).toContain("1 of 3 files finished");
   expect(output).toMatch(/Tests +1 passed/);
   expect(output).not.toContain("passing sample");
   expect(output).not.toContain("HOLDFAST_PROPERTY_SEED");
