@@ -12,7 +12,6 @@ import { idempotent as idempotentRoute } from "../../../packages/sdk/http/fastif
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../support/event-order.ts";
 import { serve } from "../../support/http-server.ts";
-import { STALL_MS } from "../../support/timing-tolerance.ts";
 import { headersForAnn } from "../payment-app.ts";
 
 // Tests what a handler on Node's server sees when its client disconnects, and what the retry receives.
@@ -58,14 +57,12 @@ describe.each([true, false])("idempotent() in Express with compareBody: %s", (co
 });
 
 describe.concurrent("idempotent() in Express when the client disconnects from a streamed response", () => {
-  /** Returns the retry's response body and the time since the disconnect. */
-  async function leaveAndRetry(stream: RequestHandler) {
+  /** Returns the retry's response body. */
+  async function leaveAndRetry(stream: RequestHandler): Promise<string> {
     await using server = await serve(express().use(idempotent(stream, options)));
     const init = { method: "POST", headers: headersForAnn(), body: "unread" };
     await (await fetch(server.url, init)).body?.cancel();
-    const leftAt = performance.now();
-    const body = await (await fetch(server.url, init)).text();
-    return { body, afterMs: performance.now() - leftAt };
+    return await (await fetch(server.url, init)).text();
   }
 
   it.each<[string, RequestHandler]>([
@@ -95,10 +92,21 @@ describe.concurrent("idempotent() in Express when the client disconnects from a 
         socket.once("close", () => clearInterval(timer));
       },
     ],
-  ])("returns answer-not-kept to a retry within 2 seconds if the handler %s", async (_, stream) => {
-    const { body, afterMs } = await leaveAndRetry(stream);
-    expect(body).toContain("answer-not-kept");
-    expect(afterMs).toBeLessThan(2000 + STALL_MS);
+  ])("returns answer-not-kept to a retry if the handler %s", async (_, stream) => {
+    expect(await leaveAndRetry(stream)).toContain("answer-not-kept");
+  });
+
+  it("reveals the disconnect to the handler within 2 seconds", async () => {
+    let firstEvent: Promise<string> | undefined;
+    await leaveAndRetry(({ socket }, response) => {
+      // Timers fire in order even if the machine stalls, so race against one instead of measuring the time.
+      const deadline = new Promise((resolve) => socket.once("close", resolve))
+        .then(() => nextTurn())
+        .then(() => sleep(2000, "deadline"));
+      firstEvent = Promise.race([once(response, "close").then(() => "close"), deadline]);
+      response.once("close", () => response.end()).write("half");
+    });
+    expect(await firstEvent).toBe("close");
   });
 
   async function writeSlowly(response: express.Response): Promise<void> {
@@ -110,7 +118,7 @@ describe.concurrent("idempotent() in Express when the client disconnects from a 
     ["handler", (_, response) => writeSlowly(response)],
     ["callback", (_, response) => void writeSlowly(response)],
   ])("replays the full response if a slow %s ignores the disconnect and keeps writing", async (_, stream) => {
-    expect((await leaveAndRetry(stream)).body).toBe("onetwothree.");
+    expect(await leaveAndRetry(stream)).toBe("onetwothree.");
   });
 });
 
