@@ -19,7 +19,7 @@ permissions:
   contents: read
 jobs:
   list:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     outputs:
       groups: ${{ steps.list.outputs.groups }}
     steps:
@@ -31,7 +31,7 @@ jobs:
   run:
     name: ${{ matrix.group }}
     needs: list
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04 # 26.04 has neither conda nor webkit2gtk-driver
     timeout-minutes: 45
     strategy:
       fail-fast: false
@@ -49,6 +49,9 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install --yes redis-server lua-check
       - if: matrix.group == 'apps'
         run: sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb
+      # The PID 1 tests use `unshare`, which Ubuntu's AppArmor policy blocks.
+      - if: matrix.group == 'apps'
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run "$GROUP"
         env:
           GROUP: ${{ matrix.group }}

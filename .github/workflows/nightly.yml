@@ -16,7 +16,7 @@ jobs:
       all-installs: true
       property-seed: ${{ github.run_number }}
   audit:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v6
         with:
@@ -24,7 +24,7 @@ jobs:
       - run: npx --yes "$(node --print 'require("./package.json").packageManager')" audit --prod --filter "./packages/*"
   simulate:
     name: ${{ matrix.name }}
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 180
     strategy:
       fail-fast: false

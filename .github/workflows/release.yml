@@ -17,7 +17,7 @@ jobs:
     permissions:
       contents: read
       id-token: write # signs the provenance, which records the commit and workflow that built the package
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     environment: npm
     steps:
       - uses: actions/checkout@v6

@@ -12,7 +12,7 @@ concurrency: upstash
 jobs:
   # Job conditions can't read secrets, so this job tells the next one whether they're set.
   secrets:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     outputs:
       found: ${{ steps.look.outputs.found }}
     steps:
@@ -30,7 +30,7 @@ jobs:
   verify:
     needs: secrets
     if: needs.secrets.outputs.found == 'true'
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v6

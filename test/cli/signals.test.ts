@@ -1,7 +1,9 @@
+import { spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { type AddressInfo, createServer } from "node:net";
-import { describe, expect, it, vi } from "vitest";
+import { beforeEach, describe, expect, it, vi } from "vitest";
+import { isCi } from "../../packages/dev/testing/node/redis-test-engines.ts";
 import { onRealEngine } from "../support/fixture.ts";
 import { type CliProcess, setupCli, WAIT_OPTIONS } from "./cli.ts";
 
@@ -120,6 +122,18 @@ onRealEngine("holdfast lock signal handling", (fixture) => {
   });
 
   describe.skipIf(process.platform !== "linux")("when running as PID 1 in a container", () => {
+    beforeEach(({ skip }) => {
+      const [program = "", ...args] = asProcessOne(["true"]);
+      const { status, stderr, error } = spawnSync(program, args, { encoding: "utf8" });
+      if (status === 0) return;
+      const message =
+        `the PID 1 tests need unshare, which failed (${error?.message ?? stderr.trim()}). ` +
+        "On Ubuntu, allow it until the next reboot with: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0";
+      if (isCi()) throw new Error(message);
+      console.warn(`NOT RUN: ${message}`);
+      skip();
+    });
+
     it.each<string[]>([
       ["a shell waiting for a child process", "sleep 60 & echo ready; wait; echo next"],
       ["a process that ignores SIGTERM", `(trap "" TERM; sleep 60) & echo ready; sleep 60`],

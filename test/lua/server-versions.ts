@@ -35,10 +35,12 @@ const SKIPPED_EXIT_CODE = 77;
 
 // Only conda-forge has these versions, and neither npm nor Debian 12 has an installer for it.
 if (findCondaInstaller() === undefined) {
+  // GitHub shows only whether a job passed, so nobody would notice a skip there.
+  const isRequired = process.env.GITHUB_ACTIONS === "true";
   console.error(
-    "NOT RUN: micromamba is not installed, which installs the servers. See https://mamba.readthedocs.io",
+    `${isRequired ? "FAILED" : "NOT RUN"}: installing the servers requires micromamba or conda. See https://mamba.readthedocs.io`,
   );
-  process.exit(SKIPPED_EXIT_CODE);
+  process.exit(isRequired ? 1 : SKIPPED_EXIT_CODE);
 }
 const installedServers = Object.entries(SERVERS).map(([name, server]) => ({
   name,
