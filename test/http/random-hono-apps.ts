@@ -114,7 +114,7 @@ export type Scene = typeof scene extends fc.Arbitrary<infer T> ? T : never;
 export type HandlerRun = Scene["runs"][number];
 
 /** Whether the docs say this response releases the key. Only the handler knows what it did. */
-export function saysNothingWasDone({ answer: { status, retryAfter }, how }: HandlerRun): boolean {
+function saysNothingWasDone({ answer: { status, retryAfter }, how }: HandlerRun): boolean {
   if (how === "throws an Error" || how === "c.json without a status" || status < 400) return false;
   return retryAfter || [401, 408, 409, 429, 503].includes(status);
 }

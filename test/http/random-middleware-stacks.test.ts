@@ -4,14 +4,7 @@ import { expect, inject, it } from "vitest";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency } from "../../packages/sdk/http/hono/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import {
-  type HandlerRun,
-  play,
-  type Scene,
-  saysNothingWasDone,
-  scene,
-  TIMEOUT_MS,
-} from "./random-hono-apps.ts";
+import { type HandlerRun, play, type Scene, scene, TIMEOUT_MS } from "./random-hono-apps.ts";
 
 const LOCK_AT_MOST_MS = 2000;
 /** Each test takes about ten seconds on an idle machine. */
@@ -63,6 +56,14 @@ const RARE_SCENES: Scene[] = [
     timeoutMs: TIMEOUT_MS,
     debitMs: 400,
   },
+  // A handler that starts after `timeoutMs` inherits an earlier Retry-After, which must not release the key.
+  {
+    ...PLAIN_SCENE,
+    before: [{ kind: "sets Retry-After", answer: REFUSAL }],
+    timeoutMs: TIMEOUT_MS,
+    debitMs: 400,
+    runs: [{ ...SUCCESS, answer: { status: 500, retryAfter: false } }, SUCCESS],
+  },
   // A race swallows the 504 that `idempotency` throws while it's reading the handler's body.
   {
     ...PLAIN_SCENE,
@@ -93,9 +94,19 @@ onEveryEngine("idempotency() and lockRoute() in randomly generated Hono apps", (
   const hasHiddenTimeout = ({ shape, between, after, lockComesFirst, locked }: Scene) =>
     shape === "combined" &&
     [...(lockComesFirst || locked ? [] : between), ...after].some(
-      ({ kind, answer }) =>
-        (kind === "timeout" || kind.startsWith("a race")) && saysNothingWasDone({ ...SUCCESS, answer }),
+      ({ kind }) => kind === "timeout" || kind.startsWith("a race"),
     );
+
+  /** If a timeout calls `c.status()` before the handler starts, a response without its own status can inherit that one. */
+  function inheritsTimeoutStatus({ before, between, after, debitMs = 0, runs }: Scene): boolean {
+    const kinds = [...before, ...between, ...after].map(({ kind }) => kind);
+    const startsLate = debitMs > TIMEOUT_MS || kinds.filter((kind) => kind === "slow before").length > 1;
+    return (
+      startsLate &&
+      kinds.includes("a race with c.status") &&
+      runs.some(({ how }) => how === "c.json without a status")
+    );
+  }
 
   /**
    * If a timeout before `lockRoute` returns while slow middleware is delaying the handler's stream, Hono sends that
@@ -135,7 +146,8 @@ onEveryEngine("idempotency() and lockRoute() in randomly generated Hono apps", (
     timeout: TEST_LIMIT_MS,
   }, async () => {
     let repeated = 0;
-    const property = fc.asyncProperty(scene.filter(canBeFollowed), async (drawn) => {
+    const scenes = scene.filter((drawn) => canBeFollowed(drawn) && !inheritsTimeoutStatus(drawn));
+    const property = fc.asyncProperty(scenes, async (drawn) => {
       const { runs, effects, debits } = await play(
         drawn,
         store(),

@@ -1,6 +1,6 @@
 import type { Context } from "hono";
 import type { HTTPException } from "hono/http-exception";
-import { readHeaders } from "./headers-after-timeout.ts";
+import { isolateHeaders, readHeaders } from "./headers-after-timeout.ts";
 import { copyErrorResponse, onResponse, onSubstepStart } from "./intercept-context-writes.ts";
 import { hasErrorWithoutResponse } from "./status-after-timeout.ts";
 
@@ -32,7 +32,8 @@ export function beginStepRun(c: Context, step: Step): StepRun {
     ...step,
     hasSubsteps: false,
     isCombinedStep: false,
-    inheritsRetryAfter: hasRetryAfter(c),
+    // A step that starts after a timeout inherits the early headers, which the timeout's response may lack.
+    inheritsRetryAfter: hasRetryAfter(c) || isolateHeaders(c).earlyHeaders.has("retry-after"),
     isLateResponse: false,
   };
   onSubstepStart(c, () => {
