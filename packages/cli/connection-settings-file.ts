@@ -43,7 +43,7 @@ export function readConnectionFile(file: string): Record<string, string> {
     );
   const text = decodeText(bytes);
   const variables = parseVariables(text);
-  if (hasMisdecodedSetting(text, variables))
+  if (bytes.includes(0) && hasMisdecodedSetting(text, variables))
     throw new Failure(
       EXIT.config,
       `--connection: ${JSON.stringify(file)} mixes encodings, such as UTF-8 and UTF-16, which hides a setting. Recreate it as UTF-8.`,
