@@ -101,6 +101,33 @@ onEveryEngine("a timeout inside Hono's every()", (fixture) => {
       expect(result).toEqual({ first: 504, lateRuns: 1, retry: 200, runs: 1 });
       expect(debit).toHaveBeenCalledOnce();
     });
+
+    it.each<[string, MiddlewareHandler]>([
+      ["responds", async (c) => c.text("no credit", 402)],
+      ["throws", () => Promise.reject(new HTTPException(402))],
+    ])("the lock is held until late middleware %s, and then released", async (_, decline) => {
+      const [name, responded] = [fixture.name(), gate()];
+      const slow: MiddlewareHandler = (_, next) => responded.opened.then(next);
+      const steps = combine(lockRoute(name, options()), idempotency(timed()), slow, decline);
+      const app = new Hono().post("/pay", steps, (c) => c.text("paid"));
+      const response = await app.request("/pay", { method: "POST", headers: headersForAnn() });
+      expect(await response.json()).toMatchObject({ status: 504 });
+      const { locks } = fixture.client();
+      expect(await locks.tryAcquire(name)).toBeNull();
+      responded.open();
+      expect(await locks.request(name, { waitMs: 2000 }, () => "acquired")).toBe("acquired");
+    });
+
+    it("the lock is released if a timeout between them fires after the handler has returned", async () => {
+      const [name, responded] = [fixture.name(), gate()];
+      const audit: MiddlewareHandler = (_, next) => next().then(() => responded.opened);
+      const steps = combine(lockRoute(name, options()), return408AfterTimeout, guard(), audit);
+      const app = new Hono().post("/pay", steps, (c) => c.text("paid"));
+      const response = await app.request("/pay", { method: "POST", headers: headersForAnn() });
+      expect(await response.text()).toBe("paid");
+      responded.open();
+      expect(await fixture.client().locks.request(name, { waitMs: 2000 }, () => "acquired")).toBe("acquired");
+    });
   });
 
   it("a lock acquired after the idempotency key was released is freed for the retry", async () => {
