@@ -11,7 +11,7 @@ import { measureMonthlyCosts } from "./measure-monthly-costs.ts";
 const TOLERANCE = 0.1;
 
 test("the request and command counts in docs/guides/service/costs.md match npm run costs", async () => {
-  const documented = await readTable(0);
+  const documented = await readTable("Per 1,000 operations");
   const measured = await measureCosts();
   expect(documented).toHaveLength(measured.length);
   for (const [i, { label, requests, billed }] of measured.entries()) {
@@ -23,7 +23,7 @@ test("the request and command counts in docs/guides/service/costs.md match npm r
 }, 60_000);
 
 test("the monthly costs of an always-on service in docs/guides/service/costs.md match measurements within 4%", async () => {
-  const documented = await readTable(1);
+  const documented = await readTable("Per 30 days");
   const measured = await measureMonthlyCosts();
   expect(documented).toHaveLength(measured.length);
   for (const [i, { label, billed, maxRequests }] of measured.entries()) {
@@ -36,10 +36,10 @@ test("the monthly costs of an always-on service in docs/guides/service/costs.md 
   }
 }, 300_000);
 
-/** Returns the rows of the page's first or second table. */
-async function readTable(index: 0 | 1): Promise<Cost[]> {
+/** Returns the rows of the table whose first column has this heading. */
+async function readTable(heading: string): Promise<Cost[]> {
   const page = await readFile(new URL("../../docs/guides/service/costs.md", import.meta.url), "utf8");
-  const table = page.match(/(?:^\|.*\n)+/gm)?.[index] ?? "";
+  const table = page.match(/(?:^\|.*\n)+/gm)?.find((text) => text.startsWith(`| ${heading}`)) ?? "";
   return table.split("\n").flatMap((line) => {
     const [, label, requests, billed] = line.split("|").map((cell) => cell.trim());
     const numbers = [requests, billed].map((cell) => Number(cell?.replaceAll(",", "")));

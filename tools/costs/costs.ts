@@ -7,7 +7,8 @@ import { measureMonthlyCosts } from "./measure-monthly-costs.ts";
 import type { MonthlyCost } from "./monthly-cost.ts";
 import { upstashPrice } from "./provider-prices.ts";
 
-// `npm run costs` prints the tables for docs/guides/service/costs.md.
+// `npm run costs` prints the tables for docs/guides/service/costs.md. steady-state/prices.test.ts measures the one for
+// steady traffic.
 
 /** The database cost of 1,000 operations. */
 export interface Cost {
@@ -148,7 +149,7 @@ const rateLimit = { requests: 1_000_000, windowMs: 3_600_000 };
 
 const SCENARIOS: readonly Scenario[] = [
   { label: "Acquire and release a free lock", options: NO_HISTORY, once: acquireAndRelease },
-  { label: "… with history", options: {}, once: acquireAndRelease },
+  { label: "… with history, in a burst", options: {}, once: acquireAndRelease },
   { label: "… with a cached API key", options: NO_HISTORY, key: {}, once: acquireAndRelease },
   {
     label: "… with an uncached API key",
@@ -169,7 +170,7 @@ const SCENARIOS: readonly Scenario[] = [
     options: NO_HISTORY,
     once: handover,
   },
-  { label: "… with history", options: {}, once: handover },
+  { label: "… with history, in a burst", options: {}, once: handover },
 ];
 
 function costTable(costs: readonly Cost[]): string {

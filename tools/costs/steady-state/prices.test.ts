@@ -1,7 +1,9 @@
 import { globSync } from "node:fs";
 import { beforeAll, expect, test } from "vitest";
 import { expectFigures, ROOT } from "../check-documented-figures.ts";
+import { FREE_COMMANDS } from "../provider-prices.ts";
 import { measureEditor } from "./measure-long-workloads.ts";
+import { measureServiceTraffic } from "./measure-service-traffic.ts";
 import {
   formatRounded,
   measurePrices,
@@ -46,4 +48,15 @@ test("an editor's lease costs about 3,800 commands an hour, or 4,600 with useLoc
   expect(prices.editor.commands, "with the watch and alerts").toBeLessThan(4650);
   const figures = [formatRounded(lease.commands), formatRounded(prices.editor.commands)];
   await expectFigures("docs/guides/service/costs.md", "`useLock`", /\d+,\d{3}/g, figures);
+}, 120_000);
+
+test("the service's documented costs under steady traffic match the measurements", async () => {
+  const page = "docs/guides/service/costs.md";
+  const brief = await measureServiceTraffic(240_000, 500);
+  const long = await measureServiceTraffic(240_000, 20_000);
+  const frequent = await measureServiceTraffic(1000, 500);
+  const locksPerMonth = [brief, long].map(({ commands }) => formatRounded(FREE_COMMANDS / commands));
+  await expectFigures(page, "costs.md#upstash-pricing-and-the-free-tier", /\d+,\d{3}/g, locksPerMonth);
+  const commandsPerLock = [brief, long, frequent].map(({ commands }) => Math.round(commands));
+  await expectFigures(page, "| Steady traffic", /\d+(?= \|$)/gm, commandsPerLock);
 }, 120_000);
