@@ -249,6 +249,7 @@ export const RECIPES: Readonly<Record<string, RecipeSpec>> = {
   "update-withdraw": serialized((app) => app.withdraw("ada", 1), insertWorkInto("(funds) => {"), writesLast),
   "web-locks": serialized(({ manager }) => manager.request("42", work)),
   "webhook-is-signed": once(post, threeDayDedupe, requiresId, serializesEvents),
+  "webhook-hash-fields": once((app, { id }) => app.handleScanOnce({ parcel: id, status: "delivered", scannedAt: "09:00" }, work), threeDayDedupe, requiresId),
   "webhook-check-signature": once(({ app }, caller) => caller.send(app, "/webhook"), expressSetup),
   "webhook-answer-once": once((app, { id }) => app.answerOnce(id, callProvider), threeDayDedupe, requiresId),
   "webhook-acknowledge-first > replyOnce": once((app, { event }) => app.replyOnce(event, callProvider), requiresId, serializesEvents),
