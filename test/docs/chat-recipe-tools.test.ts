@@ -1,9 +1,11 @@
 import {
   AbstractChat,
+  type ChatInit,
   type ChatState,
   DefaultChatTransport,
   isToolUIPart,
   jsonSchema,
+  lastAssistantMessageIsCompleteWithToolCalls,
   simulateReadableStream,
   type UIMessage,
 } from "ai";
@@ -22,6 +24,15 @@ function modelTurn(unified: string, ...parts: object[]) {
   const finish = { type: "finish", finishReason: { unified }, usage: { inputTokens: {}, outputTokens: {} } };
   return { stream: simulateReadableStream({ chunks: [...parts, finish] as never[] }) };
 }
+/** A turn that sends these parts and never finishes. */
+function stalledTurn(...parts: object[]) {
+  const stream = new ReadableStream<never>({
+    start(controller) {
+      for (const part of parts) controller.enqueue(part as never);
+    },
+  });
+  return { stream };
+}
 const text = (delta: string) => [
   { type: "text-start", id: "1" },
   { type: "text-delta", id: "1", delta },
@@ -37,7 +48,10 @@ const callTool = (toolName: string, toolCallId = "call", ...laterParts: object[]
   modelTurn("tool-calls", ...text("Checking."), toolCall(toolName, toolCallId), ...laterParts);
 
 class BrowserChat extends AbstractChat<UIMessage> {
-  constructor(post: (message: UIMessage) => Promise<Response>) {
+  constructor(
+    post: (message: UIMessage) => Promise<Response>,
+    options: Omit<ChatInit<UIMessage>, "messages"> = {},
+  ) {
     const state: ChatState<UIMessage> = {
       status: "ready",
       error: undefined,
@@ -48,9 +62,17 @@ class BrowserChat extends AbstractChat<UIMessage> {
       replaceMessage: (index, message) => state.messages.splice(index, 1, message),
     };
     const transport = new DefaultChatTransport({
-      fetch: (_url, init) => post(JSON.parse(String(init?.body)).messages.at(-1)),
+      async fetch(_url, init) {
+        const response = await post(JSON.parse(String(init?.body)).messages.at(-1));
+        // As with a real connection, aborting fails the client's read and cancels the server's body.
+        const body = response.body?.pipeThrough(
+          new TransformStream(),
+          init?.signal ? { signal: init.signal } : {},
+        );
+        return new Response(body, response);
+      },
     });
-    super({ state, transport });
+    super({ ...options, state, transport });
   }
 
   /** Answers the latest tool call, and returns the message that the client would send. */
@@ -71,6 +93,7 @@ onEveryEngine("the chat guide's tool calls", (f) => {
   });
   afterEach(() => {
     vi.unstubAllEnvs();
+    vi.unstubAllGlobals();
     vi.restoreAllMocks();
   });
 
@@ -205,6 +228,71 @@ onEveryEngine("the chat guide's tool calls", (f) => {
     const { chat, saved } = await openChat("weather", ...text("One moment."));
     await chat.sendMessage();
     expect(saved()).toMatch(/Sunny.*One moment.*Done/);
+  });
+
+  /** Sends a message from a client that submits tool results automatically, and serves the stop route. */
+  async function startReply(turns: ReturnType<typeof modelTurn>[], onToolCall = async () => {}) {
+    const { answer, stop } = await import(path("chat.ts"));
+    const { stopReply } = await import(path("chat-stop-button.ts"));
+    const doStream = vi.fn(async () => turns.shift() ?? modelTurn("stop", ...text("Done.")));
+    const model = new MockLanguageModelV4({ doStream });
+    const book = vi.fn(() => "Table 7");
+    const tools = {
+      book: { inputSchema, execute: book },
+      locate: { inputSchema },
+      weather: { inputSchema, execute: () => "Sunny" },
+    };
+    const id = f.name();
+    let saved = "[]";
+    const save = async (all: UIMessage[]) => (saved = JSON.stringify(all));
+    const thread = { id, load: async () => JSON.parse(saved), save };
+    const stopRoute = vi.fn(() => stop(id));
+    const toDatabase = fetch;
+    vi.stubGlobal("fetch", (url: string, init?: RequestInit) =>
+      url === `/api/chat/${encodeURIComponent(id)}/stop` ? stopRoute() : toDatabase(url, init),
+    );
+    const chat = new BrowserChat((message) => answer(thread, message, model, tools), {
+      id,
+      onToolCall,
+      sendAutomaticallyWhen: lastAssistantMessageIsCompleteWithToolCalls,
+    });
+    // Settles only after any automatic resubmissions.
+    const finished = chat.sendMessage({ text: "Book a table." });
+    async function stopAndWaitForRelease() {
+      await stopReply(chat);
+      const { locks } = f.client();
+      await vi.waitFor(async () => expect((await locks.inspect(`chat:${id}`)).held).toBe(false), 5000);
+    }
+    return { doStream, book, stopRoute, finished, stopAndWaitForRelease, saved: () => saved };
+  }
+
+  it("stopReply prevents a resubmission if the model is thinking about a tool result", async () => {
+    const reply = await startReply([callTool("weather"), stalledTurn(), callTool("book", "second")]);
+    await vi.waitFor(() => expect(reply.doStream).toHaveBeenCalledTimes(2));
+    await reply.stopAndWaitForRelease();
+    await reply.finished;
+    expect(reply.book).not.toHaveBeenCalled();
+    expect(reply.doStream).toHaveBeenCalledTimes(2);
+    expect(reply.saved()).toContain("Sunny");
+  });
+
+  it("stopReply ends the run and saves the partial reply while a browser-side tool is running", async () => {
+    const onToolCall = vi.fn(() => new Promise<void>(() => {}));
+    const reply = await startReply(
+      [stalledTurn(...text("Checking."), toolCall("locate", "call"))],
+      onToolCall,
+    );
+    await vi.waitFor(() => expect(onToolCall).toHaveBeenCalled());
+    await reply.stopAndWaitForRelease();
+    expect(reply.saved()).toContain("Checking.");
+  });
+
+  it("stopReply rejects and can be retried if the stop route fails", async () => {
+    const reply = await startReply([stalledTurn()]);
+    await vi.waitFor(() => expect(reply.doStream).toHaveBeenCalled());
+    reply.stopRoute.mockResolvedValueOnce(new Response(null, { status: 500 }));
+    await expect(reply.stopAndWaitForRelease()).rejects.toThrow("500");
+    await reply.stopAndWaitForRelease();
   });
 
   const editParts = ({ parts }: UIMessage, change: object) => ({
