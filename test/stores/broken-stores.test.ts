@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from "vitest";
 import {
   type ContractClients,
   contractClients,
+  MAX_TIME_SCALE,
 } from "../../packages/dev/testing/contract/client-fixtures.ts";
 import {
   checkExpiredHolder,
@@ -68,7 +69,6 @@ onEveryEngine("the store contract", (fixture) => {
       .then(() => fetch(...request))
       .finally(() => sleep(100));
   const connect = (): Store => restStore({ url: fixture.gateway.url, token: TOKEN, fetch: slowFetch });
-  const correctClients = contractClients({ name: "correct", makeStore: connect });
 
   describe.each<[string, Defect, (clients: ContractClients) => Promise<void>, string]>([
     ["calls onSend after sending", lateOnSend, checkOnSendOrder, "before the request is sent"],
@@ -86,14 +86,16 @@ onEveryEngine("the store contract", (fixture) => {
     ],
     ["lets tryAcquire take a reservation", stealsOnTry, checkReservation, "must stay reserved"],
   ])("on a slow network", (name, defect, check, message) => {
-    const brokenClients = contractClients({
-      name,
-      makeStore: () => ({ ...connect(), run: defect(connect()) }),
-    });
+    const makeBrokenStore = () => ({ ...connect(), run: defect(connect()) });
 
-    it(`passes a correct store but fails one that ${name}`, async () => {
-      await check(correctClients);
-      await expect(check(brokenClients)).rejects.toThrow(message);
+    describe.each([1, MAX_TIME_SCALE])("with a time scale of %i", (timeScale) => {
+      const correctClients = contractClients({ name: "correct", makeStore: connect }, timeScale);
+      const brokenClients = contractClients({ name, makeStore: makeBrokenStore }, timeScale);
+
+      it(`passes a correct store but fails one that ${name}`, async () => {
+        await check(correctClients);
+        await expect(check(brokenClients)).rejects.toThrow(message);
+      });
     });
   });
 });

@@ -3,7 +3,8 @@ import { env } from "node:process";
 import { afterAll, afterEach, expect } from "vitest";
 import { openDatabase } from "../../packages/cli/connect.ts";
 import { loadEnvironment } from "../../packages/cli/load-environment.ts";
-import { storeContract } from "../../packages/dev/testing/contract/index.ts";
+import { scaledStoreContract } from "../../packages/dev/testing/contract/store-contract.ts";
+import { measureTimeScale } from "./probe-database.ts";
 import { createBudget } from "./redis-command-budget.ts";
 import { skipIfNoStreams } from "./skip-subscription-tests.ts";
 
@@ -19,5 +20,6 @@ afterEach(() => expect(budget.isSpent(), "the limit of billed commands is reache
 afterAll(() => database.close());
 
 const makeStore = async () => budget.limit(await database.newStore());
+const timeScale = await makeStore().then(measureTimeScale);
 skipIfNoStreams(makeStore);
-storeContract({ name: `your database, over ${database.over}`, makeStore });
+scaledStoreContract({ name: `your database, over ${database.over}`, makeStore }, timeScale);

@@ -10,6 +10,7 @@ export default defineConfig({
     reporters: ["tree"],
     // Threads exit with their process, so they can't write keys after cleanup.
     pool: "threads",
-    testTimeout: 60_000,
+    // The longest test makes over 100 requests in a row.
+    testTimeout: 120_000,
   },
 });

@@ -19,6 +19,11 @@ export interface StoreContract {
 }
 
 export interface ContractClients {
+  /**
+   * Multiplies short leases, and the waits and bounds that depend on them, for a distant server. Range: 1 to
+   * `MAX_TIME_SCALE`. Default: 1.
+   */
+  readonly timeScale?: number;
   store(): Promise<Store>;
   /** Creates a client with its own store. */
   locks(options?: Partial<LocksOptions>): Promise<Locks>;
@@ -42,7 +47,12 @@ export const acquireByKind: Record<string, AcquireFunction> = {
 /** Generous, because the server may be far away. */
 const WAIT_FOR_OPTIONS = { timeout: 10_000, interval: 10 };
 
-export function contractClients({ makeStore, closeStore }: StoreContract): ContractClients {
+/** Keeps waits shorter than the default TTL. Otherwise, a lease's expiry could hide a release that didn't work. */
+export const MAX_TIME_SCALE = 10;
+
+export function contractClients({ makeStore, closeStore }: StoreContract, timeScale = 1): ContractClients {
+  // A waiter has to outlast the scaled leases, and confirm its turn even if that takes a new connection.
+  const scaledOptions = timeScale > 1 && { defaults: { waitMs: 20_000, claimMs: 1000 * timeScale } };
   const runId = crypto.randomUUID();
   const namespace = `contract-${runId}`;
   const stores: Store[] = [];
@@ -58,7 +68,7 @@ export function contractClients({ makeStore, closeStore }: StoreContract): Contr
     return newStore;
   }
   async function locks(options: Partial<LocksOptions> = {}): Promise<Locks> {
-    return createLocks({ namespace, ...options, store: options.store ?? (await store()) });
+    return createLocks({ namespace, ...scaledOptions, ...options, store: options.store ?? (await store()) });
   }
   async function untilWaiting(name: string, count: number): Promise<void> {
     observerPromise ??= locks();
@@ -69,6 +79,7 @@ export function contractClients({ makeStore, closeStore }: StoreContract): Contr
     );
   }
   return {
+    timeScale,
     store,
     locks,
     untilWaiting,
@@ -131,7 +142,7 @@ export function withoutNotifications(store: Store): Store {
   return pollingStore;
 }
 
-export function namesContract({ enqueue, locks, name }: ContractClients): void {
+export function namesContract({ enqueue, locks, name, timeScale = 1 }: ContractClients): void {
   it("P11 names with special characters or of maximum length are distinct locks and are listed unchanged", async () => {
     const client = await locks();
     const prefix = name();
@@ -141,8 +152,10 @@ export function namesContract({ enqueue, locks, name }: ContractClients): void {
       ...suffixes.map((suffix) => prefix + suffix),
       prefix + "x".repeat(512 - prefix.length),
     ];
+    // The leases must last until `list` has scanned the whole database.
+    const ttlMs = 30_000 * timeScale;
     for (const lockName of names)
-      expect(await client.tryAcquire(lockName), JSON.stringify(lockName)).not.toBeNull();
+      expect(await client.tryAcquire(lockName, { ttlMs }), JSON.stringify(lockName)).not.toBeNull();
     for (const lockName of names) expect((await client.inspect(lockName)).name).toBe(lockName);
     const listedNames: string[] = [];
     let cursor: string | undefined;

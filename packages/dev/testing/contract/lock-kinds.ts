@@ -2,7 +2,7 @@ import { type Clock, type Lease, systemClock } from "@holdfast/sdk";
 import { expect, it, vi } from "vitest";
 import type { ContractClients } from "./client-fixtures.ts";
 
-export function readWriteContract({ enqueue, locks, name }: ContractClients): void {
+export function readWriteContract({ enqueue, locks, name, timeScale = 1 }: ContractClients): void {
   const openLock = async (lockName: string) => (await locks()).readWrite(lockName);
 
   it("readers share the lock, and a writer holds it exclusively", async () => {
@@ -35,12 +35,12 @@ export function readWriteContract({ enqueue, locks, name }: ContractClients): vo
   it("a reader's lease expires even while another reader keeps renewing its own lease", async () => {
     const lockName = name();
     const [a, b, c] = await openWithThreeClients(lockName, openLock);
-    const expiringLease = await a.read.acquire({ ttlMs: 500 });
-    const renewedLease = await b.read.acquire({ ttlMs: 700, renew: true });
-    await vi.waitFor(() => expect(expiringLease.signal.aborted).toBe(true), 3000);
+    const expiringLease = await a.read.acquire({ ttlMs: 500 * timeScale });
+    const renewedLease = await b.read.acquire({ ttlMs: 700 * timeScale, renew: true });
+    await vi.waitFor(() => expect(expiringLease.signal.aborted).toBe(true), 3000 * timeScale);
     expect(renewedLease.remainingMs()).toBeGreaterThan(0);
     await renewedLease.release();
-    const writer = await c.write.acquire({ waitMs: 2000 });
+    const writer = await c.write.acquire({ waitMs: 2000 * timeScale });
     expect(writer.fence).toBeGreaterThan(renewedLease.fence);
   });
 
@@ -85,7 +85,7 @@ function skewedClock(offsetMs: number): Clock {
   return { ...systemClock, wall: () => systemClock.wall() + offsetMs };
 }
 
-export function semaphoreContract({ enqueue, locks, name }: ContractClients): void {
+export function semaphoreContract({ enqueue, locks, name, timeScale = 1 }: ContractClients): void {
   const openSemaphore = async (lockName: string, permits: number, options = {}) =>
     (await locks(options)).semaphore(lockName, { permits });
 
@@ -109,9 +109,9 @@ export function semaphoreContract({ enqueue, locks, name }: ContractClients): vo
       await openSemaphore(lockName, 2),
     ];
     const longLease = await a.acquire({ ttlMs: 60_000 });
-    const shortLease = await b.acquire({ ttlMs: 800 });
-    await vi.waitFor(() => expect(shortLease.signal.aborted).toBe(true), 3000);
-    const replacementLease = await c.acquire({ ttlMs: 60_000, waitMs: 2000 });
+    const shortLease = await b.acquire({ ttlMs: 800 * timeScale });
+    await vi.waitFor(() => expect(shortLease.signal.aborted).toBe(true), 3000 * timeScale);
+    const replacementLease = await c.acquire({ ttlMs: 60_000, waitMs: 2000 * timeScale });
     expect(await b.tryAcquire()).toBeNull();
     for (const lease of [longLease, replacementLease]) expect(await lease.release()).toBe("released");
   });

@@ -2,7 +2,7 @@ import type { Lease } from "@holdfast/sdk";
 import { expect, it, vi } from "vitest";
 import { type ContractClients, makeKillable } from "./client-fixtures.ts";
 
-export function mutexContract({ locks, name, store }: ContractClients): void {
+export function mutexContract({ locks, name, store, timeScale = 1 }: ContractClients): void {
   const setupTwoClients = async () => ({
     ourClient: await locks(),
     otherClient: await locks(),
@@ -12,7 +12,7 @@ export function mutexContract({ locks, name, store }: ContractClients): void {
   it("P1 while a lock is held, other callers get null or time out, and the holder's lease is unaffected", async () => {
     const { ourClient, otherClient, lock } = await setupTwoClients();
     const lease = await ourClient.acquire(lock, { ttlMs: 20_000 });
-    expect(await otherClient.tryAcquire(lock, { ttlMs: 1000 })).toBeNull();
+    expect(await otherClient.tryAcquire(lock, { ttlMs: 1000 * timeScale })).toBeNull();
     expect(await ourClient.tryAcquire(lock)).toBeNull();
     await expect(otherClient.acquire(lock, { waitMs: 0 })).rejects.toMatchObject({ code: "timeout" });
     expect(await lease.extend()).toBeGreaterThan(15_000);
@@ -47,10 +47,10 @@ export function mutexContract({ locks, name, store }: ContractClients): void {
     const waysToEndLease: ((lease: Lease) => Promise<unknown>)[] = [
       (lease) => lease.release(),
       () => client.forceRelease(lock),
-      (lease) => vi.waitFor(() => expect(lease.signal.aborted).toBe(true), 5000),
+      (lease) => vi.waitFor(() => expect(lease.signal.aborted).toBe(true), 5000 * timeScale),
     ];
     for (const endLease of [...waysToEndLease, ...waysToEndLease]) {
-      const lease = await client.acquire(lock, { ttlMs: 800 });
+      const lease = await client.acquire(lock, { ttlMs: 800 * timeScale });
       fences.push(lease.fence);
       await endLease(lease);
     }
@@ -60,16 +60,19 @@ export function mutexContract({ locks, name, store }: ContractClients): void {
 
   it("P5 a holder notices the loss of its lease even if the server stops responding", async () => {
     const { store: killableStore, die } = makeKillable(await store());
-    const lease = await (await locks({ store: killableStore })).acquire(name(), { ttlMs: 600, renew: true });
+    const lease = await (await locks({ store: killableStore })).acquire(name(), {
+      ttlMs: 600 * timeScale,
+      renew: true,
+    });
     await die();
-    await vi.waitFor(() => expect(lease.signal.aborted).toBe(true), 3000);
+    await vi.waitFor(() => expect(lease.signal.aborted).toBe(true), 3000 * timeScale);
     expect(lease.remainingMs()).toBe(0);
   });
 
   it("P8 an automatically renewed lease keeps the lock past its TTL until it's released", async () => {
     const { ourClient, otherClient, lock } = await setupTwoClients();
-    const lease = await ourClient.acquire(lock, { ttlMs: 1500, renew: true });
-    await new Promise((resolve) => setTimeout(resolve, 2000));
+    const lease = await ourClient.acquire(lock, { ttlMs: 1500 * timeScale, renew: true });
+    await new Promise((resolve) => setTimeout(resolve, 2000 * timeScale));
     expect(lease.signal.aborted).toBe(false);
     expect(await otherClient.tryAcquire(lock)).toBeNull();
     expect(await lease.release()).toBe("released");
@@ -106,9 +109,9 @@ export function mutexContract({ locks, name, store }: ContractClients): void {
 
   it("lockDelayMs keeps the lock unavailable for that long after the lease expires", async () => {
     const { ourClient, otherClient, lock } = await setupTwoClients();
-    const lease = await ourClient.acquire(lock, { ttlMs: 800, lockDelayMs: 500 });
+    const lease = await ourClient.acquire(lock, { ttlMs: 800 * timeScale, lockDelayMs: 500 * timeScale });
     const nextLease = await otherClient.acquire(lock);
     // A fencing token is the server's acquisition time in microseconds.
-    expect((nextLease.fence - lease.fence) / 1000).toBeGreaterThanOrEqual(1299);
+    expect((nextLease.fence - lease.fence) / 1000).toBeGreaterThanOrEqual(1300 * timeScale - 1);
   });
 }

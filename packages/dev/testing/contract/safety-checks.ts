@@ -27,9 +27,9 @@ export async function checkStaleHolder({ locks, name }: ContractClients, kind = 
   await expectNoEffect(ourClient, staleLease.toJSON(), await acquire(otherClient, lock));
 }
 
-export async function checkExpiredHolder({ locks, name }: ContractClients): Promise<void> {
+export async function checkExpiredHolder({ locks, name, timeScale = 1 }: ContractClients): Promise<void> {
   const [ourClient, otherClient] = [await locks(), await locks()];
-  const expiringLease = await ourClient.acquire(name(), { ttlMs: 800 });
+  const expiringLease = await ourClient.acquire(name(), { ttlMs: 800 * timeScale });
   const successor = await otherClient.acquire(expiringLease.name);
   // An adopted lease's TTL limits how long its requests can take.
   await expectNoEffect(ourClient, { ...expiringLease.toJSON(), ttlMs: 30_000 }, successor);

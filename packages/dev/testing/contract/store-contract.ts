@@ -62,8 +62,16 @@ function ownershipContract(clients: ContractClients, kind: string): void {
  * storeContract({ name: "myStore", makeStore: () => myStore(process.env.REDIS_URL) });
  */
 export function storeContract(contract: StoreContract): void {
+  scaledStoreContract(contract, 1);
+}
+
+/**
+ * Lets `npm run verify` use longer leases for a distant database. The public contract can't, because its tests have to
+ * fit in Vitest's default 5-second timeout.
+ */
+export function scaledStoreContract(contract: StoreContract, timeScale: number): void {
   describe(`store contract: ${contract.name}`, () => {
-    const clients = contractClients(contract);
+    const clients = contractClients(contract, timeScale);
     if (contract.runsLua ?? true) {
       describe("arguments and replies", () => repliesContract(clients));
       describe("scripts", () => {

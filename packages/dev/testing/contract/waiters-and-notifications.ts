@@ -3,8 +3,6 @@ import { describe, expect, it, vi } from "vitest";
 import { type ContractClients, createScript, makeKillable, withoutNotifications } from "./client-fixtures.ts";
 import { checkReservation } from "./safety-checks.ts";
 
-const CLAIM_WINDOW_MS = 500;
-
 export function waitingContract(clients: ContractClients): void {
   it("P6 tryAcquire can't take a released lock that's reserved for a waiter", () =>
     checkReservation(clients));
@@ -16,9 +14,10 @@ export function waitingContract(clients: ContractClients): void {
 }
 
 function defineWaitingTests(
-  { enqueue, name, store, untilWaiting }: ContractClients,
+  { enqueue, name, store, untilWaiting, timeScale = 1 }: ContractClients,
   createLockClient: ContractClients["locks"],
 ): void {
+  const claimMs = 500 * timeScale;
   const grantedAt = (lease: Lease) => lease.fence / 1000;
 
   it("P6 waiters get the lock in FIFO order, and tryAcquire returns null while they wait", async () => {
@@ -45,15 +44,15 @@ function defineWaitingTests(
     const liveClient = await createLockClient();
     const [, nextWaiter] = await enqueue(
       lock,
-      () => dyingClient.acquire(lock, { claimMs: CLAIM_WINDOW_MS, waitMs: 60_000 }),
-      () => liveClient.acquire(lock, { claimMs: CLAIM_WINDOW_MS }),
+      () => dyingClient.acquire(lock, { claimMs, waitMs: 60_000 }),
+      () => liveClient.acquire(lock, { claimMs }),
     );
     await die();
     await holderLease.release();
     const lease = (await nextWaiter) as Lease;
     const inspection = await liveClient.inspect(lock);
     expect(inspection.lastFence).toBe(lease.fence);
-    expect(grantedAt(lease) - grantedAt(holderLease)).toBeGreaterThanOrEqual(CLAIM_WINDOW_MS - 1);
+    expect(grantedAt(lease) - grantedAt(holderLease)).toBeGreaterThanOrEqual(claimMs - 1);
   });
 
   it("P7 a waiter leaves the queue on timeout and on abort", async () => {
@@ -65,7 +64,10 @@ function defineWaitingTests(
     controller.abort("enough");
     await expect(abortedAcquire).rejects.toBe("enough");
     await untilWaiting(lock, 0);
-    await expect(client.acquire(lock, { waitMs: 600 })).rejects.toMatchObject({ code: "timeout", lock });
+    await expect(client.acquire(lock, { waitMs: 600 * timeScale })).rejects.toMatchObject({
+      code: "timeout",
+      lock,
+    });
     await untilWaiting(lock, 0);
     expect(await holderLease.release()).toBe("released");
     expect(await client.tryAcquire(lock)).not.toBeNull();
@@ -73,12 +75,12 @@ function defineWaitingTests(
 
   it("P5 when a lease expires, its holder's signal aborts and the next waiter gets the lock", async () => {
     const lock = name();
-    const expiringLease = await (await createLockClient()).acquire(lock, { ttlMs: 900 });
+    const expiringLease = await (await createLockClient()).acquire(lock, { ttlMs: 900 * timeScale });
     const client = await createLockClient();
     const [nextWaiter] = await enqueue(lock, () => client.acquire(lock));
-    const delayMs = grantedAt((await nextWaiter) as Lease) - grantedAt(expiringLease) - 900;
+    const delayMs = grantedAt((await nextWaiter) as Lease) - grantedAt(expiringLease) - 900 * timeScale;
     expect(delayMs).toBeGreaterThanOrEqual(-1);
-    expect(delayMs).toBeLessThan(1500);
+    expect(delayMs).toBeLessThan(1500 * timeScale);
     expect(expiringLease.remainingMs()).toBe(0);
     expect(expiringLease.signal.reason).toMatchObject({ code: "lost", reason: "expired" });
     expect(await expiringLease.release()).toBe("expired");
@@ -89,12 +91,12 @@ function defineWaitingTests(
     const holderLease = await (await createLockClient()).acquire(lock);
     const [client, otherClient] = [await createLockClient(), await createLockClient()];
     const [pendingAcquire] = await enqueue(lock, () =>
-      client.acquire(lock, { claimMs: CLAIM_WINDOW_MS, ttlMs: 5000 }),
+      client.acquire(lock, { claimMs, ttlMs: 5000 * timeScale }),
     );
     await holderLease.release();
     const lease = (await pendingAcquire) as Lease;
-    await new Promise((resolve) => setTimeout(resolve, 2 * CLAIM_WINDOW_MS));
-    expect(lease.remainingMs()).toBeGreaterThan(1000);
+    await new Promise((resolve) => setTimeout(resolve, 2 * claimMs));
+    expect(lease.remainingMs()).toBeGreaterThan(1000 * timeScale);
     expect(await otherClient.tryAcquire(lock)).toBeNull();
     expect(await lease.release()).toBe("released");
   });
