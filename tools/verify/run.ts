@@ -6,6 +6,7 @@ import { join, resolve } from "node:path";
 import { env } from "node:process";
 import { parseArgs } from "node:util";
 import { openDatabase } from "../../packages/cli/connect.ts";
+import { EXIT } from "../../packages/cli/failures-and-exit-codes.ts";
 import { loadEnvironment } from "../../packages/cli/load-environment.ts";
 import { cleanUp } from "./delete-test-keys.ts";
 import { MAX_COMMANDS, RESERVED_COMMANDS } from "./redis-command-budget.ts";
@@ -24,7 +25,12 @@ for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => interrupted
 
 console.log(`This uses at most ${maxCommands.toLocaleString("en")} billed commands.\n`);
 const doctorArgs = ["packages/cli/cli.ts", "doctor", ...(connection ? ["--connection", connection] : [])];
-const passed = (await runNode(doctorArgs)) && (await passesContract());
+const doctorCode = await runNode(doctorArgs);
+// A failed check shouldn't hide the tests. Other exit codes mean that doctor couldn't run, as with invalid settings.
+const contractPassed = (doctorCode === 0 || doctorCode === EXIT.conflict) && (await passesContract());
+const passed = doctorCode === 0 && contractPassed;
+if (contractPassed && !passed)
+  console.log("\nThe contract tests passed, but doctor didn't. Its report is at the top.");
 console.log(
   passed ? "\nThe database has passed all checks." : "\nThe check has failed or was stopped; see above.",
 );
@@ -34,14 +40,8 @@ async function passesContract(): Promise<boolean> {
   const folder = mkdtempSync(join(tmpdir(), "holdfast-verify-"));
   const keysFile = join(folder, "keys");
   writeFileSync(keysFile, "");
-  const vitestArgs = [
-    "node_modules/vitest/vitest.mjs",
-    "run",
-    "--config",
-    "tools/verify/vitest.config.ts",
-    "--bail=1",
-  ];
-  const passed = await runNode(vitestArgs, {
+  const vitestArgs = ["node_modules/vitest/vitest.mjs", "run", "--config", "tools/verify/vitest.config.ts"];
+  const code = await runNode(vitestArgs, {
     VERIFY_COMMANDS: String(maxCommands - RESERVED_COMMANDS),
     VERIFY_KEYS_FILE: keysFile,
     VERIFY_CONNECTION: connection,
@@ -52,16 +52,16 @@ async function passesContract(): Promise<boolean> {
     console.log(
       isClean ? "All its keys are deleted." : "Some of its keys may be left. They expire by themselves.",
     );
-    return passed;
+    return code === 0;
   } finally {
     database.close();
     rmSync(folder, { recursive: true });
   }
 }
 
-/** Runs Node with `args` and waits for it to exit. */
-async function runNode(args: readonly string[], extraEnv: NodeJS.ProcessEnv = {}): Promise<boolean> {
-  if (interrupted.signal.aborted) return false;
+/** Runs Node with `args` and returns its exit code, or `null` if it was interrupted. */
+async function runNode(args: readonly string[], extraEnv: NodeJS.ProcessEnv = {}): Promise<number | null> {
+  if (interrupted.signal.aborted) return null;
   const child = spawn(process.execPath, args, {
     cwd: ROOT,
     stdio: "inherit",
@@ -69,7 +69,7 @@ async function runNode(args: readonly string[], extraEnv: NodeJS.ProcessEnv = {}
   });
   interrupted.signal.addEventListener("abort", () => child.kill());
   const [code] = await once(child, "exit");
-  return code === 0 && !interrupted.signal.aborted;
+  return interrupted.signal.aborted ? null : code;
 }
 
 function readArguments() {

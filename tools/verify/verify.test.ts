@@ -9,10 +9,11 @@ import { MAX_COMMANDS } from "./redis-command-budget.ts";
 const TOKEN = "token-of-the-test";
 /** The user's existing keys. One has a name that a test might also use. */
 const OWN_KEYS = ["holdfast:{invoice:42}", "secretKey"];
+const STOPPED_AFTER_ONE_FAILURE = /Tests +1 failed \| \d+ passed \| \d{2,} skipped/;
 
 let gateway: Gateway;
 beforeEach(async () => {
-  gateway = await startGateway({ port: 0, tokens: TOKEN });
+  gateway = await startGateway({ port: 0, tokens: TOKEN, faults: true });
   for (const key of OWN_KEYS) await gateway.command("SET", key, "mine");
 });
 afterEach(() => gateway.close());
@@ -37,6 +38,11 @@ function verifyAt({ url, token }: { readonly url: string; readonly token: string
 
 const keys = async () => ((await gateway.command("KEYS", "*")) as unknown[]).map(String).sort();
 const billed = async () => (await gateway.meter.read()).billedCommands;
+const untilLockTestsStart = () =>
+  vi.waitFor(async () => expect((await keys()).join()).toContain("contract-"), {
+    timeout: 50_000,
+    interval: 200,
+  });
 
 it("npm run verify passes the doctor checks and contract tests within its command limit, and leaves no keys behind", {
   timeout: 180_000,
@@ -69,16 +75,78 @@ it("npm run verify skips only the subscription tests, and says why, if the serve
 it("npm run verify exits with code 1 and cleans up without exceeding --max-commands if the limit is too low", async () => {
   const { code, output } = await verify("--max-commands", "5000").ended;
   expect([code, output]).toEqual([1, expect.stringContaining("limit of billed commands is reached")]);
+  expect(output).toMatch(STOPPED_AFTER_ONE_FAILURE);
   expect(await billed()).toBeLessThanOrEqual(5000);
   expect(await keys()).toEqual(OWN_KEYS);
 });
 
+it("npm run verify runs the contract tests, but exits with code 1, if a doctor check fails", {
+  timeout: 180_000,
+}, async () => {
+  await gateway.command("CONFIG", "SET", "maxmemory", "1gb");
+  await gateway.command("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
+  const { code, output } = await verify().ended;
+  expect([code, output]).toEqual([1, expect.stringContaining("Failed checks: eviction.")]);
+  expect(output).toMatch(/Tests +\d{2,} passed \(/);
+  expect(output).toContain("The contract tests passed, but doctor didn't");
+});
+
+it("npm run verify continues after failed tests, and stops only once the token is rejected", async () => {
+  const reject = (text: string, status: number, error: string) =>
+    gateway.faults.inject({
+      action: "status",
+      status,
+      error,
+      times: Number.POSITIVE_INFINITY,
+      when: ({ commands }) => commands.join().includes(text),
+    });
+  for (const text of ["return 9007199254740900", "status_reply('PONG')"])
+    reject(text, 400, "ERR unsupported");
+  const { ended } = verify();
+  await Promise.race([untilLockTestsStart(), ended]);
+  reject("", 401, `WRONGPASS invalid token ${TOKEN}`);
+  const { code, output } = await ended;
+  expect([code, output]).toEqual([1, expect.stringContaining("The tests can't continue")]);
+  expect(output).toMatch(/Tests +3 failed \| \d+ passed \| \d{2,} skipped/);
+  expect(output).not.toContain(TOKEN);
+});
+
+it("npm run verify skips the remaining tests if the database becomes unreachable", async () => {
+  const { ended } = verify();
+  // This script is sent without a lease, so its test doesn't keep retrying until one expires.
+  let isDown = false;
+  gateway.faults.inject({
+    action: "drop-request",
+    times: Number.POSITIVE_INFINITY,
+    when: ({ commands }) => (isDown ||= commands.join().includes("status_reply('PONG')")),
+  });
+  const { code, output } = await ended;
+  expect([code, output]).toEqual([1, expect.stringContaining("The tests can't continue")]);
+  expect(output).toMatch(STOPPED_AFTER_ONE_FAILURE);
+  expect(output).not.toContain(TOKEN);
+});
+
+it.each(["the token is wrong", "the database is unreachable"])(
+  "npm run verify runs no tests if %s",
+  async (problem) => {
+    if (problem === "the database is unreachable") await gateway.close();
+    const token = problem === "the token is wrong" ? `wrong-${TOKEN}` : TOKEN;
+    const { code, output } = await verifyAt({ url: gateway.url, token }).ended;
+    expect([code, output]).toEqual([1, expect.stringContaining("The tests can't continue")]);
+    expect(output).toMatch(/Tests +no tests/);
+    expect(output).not.toContain(TOKEN);
+  },
+);
+
+it("npm run verify doesn't start Vitest if no connection is configured", async () => {
+  const { code, output } = await verifyAt({ url: "", token: "" }).ended;
+  expect([code, output]).toEqual([1, expect.stringContaining("No connection is configured")]);
+  expect(output).not.toContain("Test Files");
+});
+
 it("npm run verify deletes its keys and exits with code 1 on SIGINT", async () => {
   const { child, ended } = verify();
-  await vi.waitFor(async () => expect((await keys()).join()).toContain("contract-"), {
-    timeout: 50_000,
-    interval: 200,
-  });
+  await untilLockTestsStart();
   child.kill("SIGINT");
   expect((await ended).code).toBe(1);
   expect(await keys()).toEqual(OWN_KEYS);

@@ -12,5 +12,7 @@ export default defineConfig({
     pool: "threads",
     // The longest test makes over 100 requests in a row.
     testTimeout: 120_000,
+    // A probe must time out before its hook does, or the next test would start.
+    hookTimeout: 30_000,
   },
 });
