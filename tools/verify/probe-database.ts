@@ -11,7 +11,7 @@ const ROUND_TRIP_SAMPLES = 3;
 /** Rejects unless the database runs a script that may write, which every lock needs. It leaves no keys behind. */
 export async function probe(store: Store): Promise<void> {
   const script = await createScript("return redis.call('DEL', KEYS[1])");
-  await store.run(script, [`verify-${crypto.randomUUID()}`], [], { budgetMs: 5000 });
+  await store.run(script, [`verify-${crypto.randomUUID()}`], [], { budgetMs: 5000, attemptMs: 2500 });
 }
 
 /** Returns how many times longer the contract's short leases must be for this database. Rejects if a probe fails. */

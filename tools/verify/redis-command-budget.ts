@@ -5,7 +5,7 @@ import type { Store } from "../../packages/sdk/core/index.ts";
 
 /** Maximum billed commands for `npm run verify`: 5% of Upstash's free monthly quota. */
 export const MAX_COMMANDS = 25_000;
-/** Reserved for `holdfast doctor` (about 300) and the cleanup scan (at most 200). */
+/** Reserved for `holdfast doctor` (about 300), measuring the round trip (about 10), and the cleanup scan (at most 200). */
 export const RESERVED_COMMANDS = 1000;
 /** Estimated cost per script attempt, including sending its source and deleting its keys. */
 const COMMANDS_PER_SCRIPT = 15;

@@ -20,7 +20,7 @@ afterAll(() => database.close());
 
 const makeStore = async () => budget.limit(await database.newStore());
 let isStopped = false;
-const timeScale = await makeStore().then(measureTimeScale).catch(stop);
+const timeScale = await database.newStore().then(measureTimeScale).catch(stop);
 
 beforeEach(({ skip }) => skip(isStopped));
 // A test's error doesn't show whether the others can run, so ask the database. A spent budget also fails the probe.
