@@ -4,10 +4,13 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { env } from "node:process";
+import { text } from "node:stream/consumers";
 import { parseArgs } from "node:util";
 import { openDatabase } from "../../packages/cli/connect.ts";
-import { EXIT } from "../../packages/cli/failures-and-exit-codes.ts";
+import { formatReport, type Report } from "../../packages/cli/doctor/report.ts";
+import type { CheckFinding } from "../../packages/cli/doctor/run-checks.ts";
 import { loadEnvironment } from "../../packages/cli/load-environment.ts";
+import { print } from "../../packages/cli/output/terminal-text.ts";
 import { cleanUp } from "./delete-test-keys.ts";
 import { MAX_COMMANDS, RESERVED_COMMANDS } from "./redis-command-budget.ts";
 
@@ -24,24 +27,47 @@ const interrupted = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => interrupted.abort());
 
 console.log(`This uses at most ${maxCommands.toLocaleString("en")} billed commands.\n`);
-const doctorArgs = ["packages/cli/cli.ts", "doctor", ...(connection ? ["--connection", connection] : [])];
-const doctorCode = await runNode(doctorArgs);
-// A failed check shouldn't hide the tests. Other exit codes mean that doctor couldn't run, as with invalid settings.
-const contractPassed = (doctorCode === 0 || doctorCode === EXIT.conflict) && (await passesContract());
-const passed = doctorCode === 0 && contractPassed;
-if (contractPassed && !passed)
-  console.log("\nThe contract tests passed, but doctor didn't. Its report is at the top.");
+const report = await runDoctor();
+// A failed check shouldn't hide the tests.
+const contractPassed = report !== undefined && (await passesContract());
+const passed = contractPassed && !report.checks.some(failsVerify);
+if (contractPassed && !report.ok)
+  console.log(
+    passed
+      ? "\nDoctor's hand-over check timed out, but the contract tests show that handoffs work."
+      : "\nThe contract tests passed, but doctor didn't. Its report is at the top.",
+  );
 console.log(
   passed ? "\nThe database has passed all checks." : "\nThe check has failed or was stopped; see above.",
 );
 process.exitCode = passed ? 0 : 1;
+
+/** Prints and returns doctor's report. There's none if it was interrupted or the settings are invalid. */
+async function runDoctor(): Promise<Report | undefined> {
+  const args = [
+    "packages/cli/cli.ts",
+    "doctor",
+    "--json",
+    ...(connection ? ["--connection", connection] : []),
+  ];
+  const output = (await runNode(args, "pipe"))?.output;
+  if (!output) return undefined;
+  const report: Report = JSON.parse(output);
+  print(formatReport(report));
+  return report;
+}
+
+function failsVerify({ check, severity, found }: CheckFinding): boolean {
+  // This check has 6 seconds for about 17 round trips, so distance alone can fail it. The contract tests cover handoffs.
+  return severity === "error" && !(check === "hand-over" && found === "the check timed out");
+}
 
 async function passesContract(): Promise<boolean> {
   const folder = mkdtempSync(join(tmpdir(), "holdfast-verify-"));
   const keysFile = join(folder, "keys");
   writeFileSync(keysFile, "");
   const vitestArgs = ["node_modules/vitest/vitest.mjs", "run", "--config", "tools/verify/vitest.config.ts"];
-  const code = await runNode(vitestArgs, {
+  const result = await runNode(vitestArgs, "inherit", {
     VERIFY_COMMANDS: String(maxCommands - RESERVED_COMMANDS),
     VERIFY_KEYS_FILE: keysFile,
     VERIFY_CONNECTION: connection,
@@ -52,24 +78,28 @@ async function passesContract(): Promise<boolean> {
     console.log(
       isClean ? "All its keys are deleted." : "Some of its keys may be left. They expire by themselves.",
     );
-    return code === 0;
+    return result?.code === 0;
   } finally {
     database.close();
     rmSync(folder, { recursive: true });
   }
 }
 
-/** Runs Node with `args` and returns its exit code, or `null` if it was interrupted. */
-async function runNode(args: readonly string[], extraEnv: NodeJS.ProcessEnv = {}): Promise<number | null> {
-  if (interrupted.signal.aborted) return null;
+/** Runs Node with `args` and waits for it to exit. Returns `undefined` if it was interrupted. */
+async function runNode(
+  args: readonly string[],
+  stdout: "pipe" | "inherit",
+  extraEnv: NodeJS.ProcessEnv = {},
+) {
+  if (interrupted.signal.aborted) return undefined;
   const child = spawn(process.execPath, args, {
     cwd: ROOT,
-    stdio: "inherit",
+    stdio: ["inherit", stdout, "inherit"],
     env: { ...env, ...extraEnv },
   });
   interrupted.signal.addEventListener("abort", () => child.kill());
-  const [code] = await once(child, "exit");
-  return interrupted.signal.aborted ? null : code;
+  const [[code], output] = await Promise.all([once(child, "exit"), child.stdout && text(child.stdout)]);
+  return interrupted.signal.aborted ? undefined : { code, output };
 }
 
 function readArguments() {

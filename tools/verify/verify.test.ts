@@ -91,6 +91,19 @@ it("npm run verify runs the contract tests, but exits with code 1, if a doctor c
   expect(output).toContain("The contract tests passed, but doctor didn't");
 });
 
+it("npm run verify passes if doctor's only error is that its hand-over check timed out", {
+  timeout: 180_000,
+}, async () => {
+  gateway.faults.inject({
+    action: "delay-reply",
+    delayMs: 1500,
+    times: Number.POSITIVE_INFINITY,
+    when: ({ commands }) => commands.join().includes("turn-free"),
+  });
+  const { code, output } = await verify().ended;
+  expect([code, output]).toEqual([0, expect.stringContaining("hand-over check timed out, but")]);
+});
+
 it("npm run verify continues after failed tests, and stops only once the token is rejected", async () => {
   const reject = (text: string, status: number, error: string) =>
     gateway.faults.inject({
