@@ -1,3 +1,4 @@
+import { text } from "node:stream/consumers";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { createClient } from "../../packages/sdk/client/index.ts";
 import { lockedIfPossible } from "../../packages/sdk/core/index.ts";
@@ -14,14 +15,21 @@ import { useMockRestServer } from "../support/mock-serverless-redis-http.ts";
 const srh = useMockRestServer();
 
 /** Calls `lockedIfPossible` through a service whose database fails every request, starting with the API key lookup. */
-async function callWithFailingDatabase(status: number, createBody: () => string): Promise<string> {
+async function callWithFailingDatabase(
+  status: number,
+  createBody: () => string,
+  { allowsPing = false } = {},
+): Promise<string> {
   const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());
   const options = { namespace: crypto.randomUUID(), operatorKey: OPERATOR_KEY };
   const createService = (url: string) =>
     createTestLockApp({ ...options, redis: { url, token: srh().token } });
   const headers = new Headers(await createReaderHeaders(createService(srh().url), "page"));
-  await using database = await serve((_, response) => response.writeHead(status).end(createBody()));
+  await using database = await serve(async (request, response) => {
+    if (allowsPing && /"ping"/i.test(await text(request))) response.end('{"result":"PONG"}');
+    else response.writeHead(status).end(createBody());
+  });
   const { app } = createService(database.url);
   const client = createClient({
     url: "http://127.0.0.1",
@@ -42,6 +50,12 @@ describe.each([
     await expect(callWithFailingDatabase(status, createBody)).rejects.toMatchObject({
       code: "refused",
       message: expect.stringContaining(`HTTP ${status}: check the database's token`),
+    });
+  });
+
+  it("lockedIfPossible rejects on a 403, even if PING is allowed", async () => {
+    await expect(callWithFailingDatabase(403, createBody, { allowsPing: true })).rejects.toMatchObject({
+      code: "refused",
     });
   });
 

@@ -92,28 +92,35 @@ function stringifyNumbers(value: unknown): unknown {
  */
 async function explainFailure(
   error: Error,
-  { url = "", token }: DatabaseAddress,
+  address: DatabaseAddress,
   body: unknown,
   findStatus: FindStatus,
 ): Promise<Error> {
+  const { url = "", token } = address;
   // These errors quote the response body.
   if (error.name === "UpstashJSONParseError" || error.name === "SyntaxError") {
     const explanation = describeErrorPage(error.message);
-    return (await findAccessDenial(url, token, explanation)) ?? new DatabaseUnavailable(explanation);
+    return (await findAccessDenial(address, body, explanation)) ?? new DatabaseUnavailable(explanation);
   }
   if (error.name !== "UpstashError")
     return new DatabaseUnavailable(describeFetchError(error, url, token, JSON.stringify(body)));
   const [errorLine = ""] = error.message.split(", command was: ", 1);
-  if (isUnknownRedisError(errorLine)) return (await findAccessDenial(url, token)) ?? error;
+  if (isUnknownRedisError(errorLine)) return (await findAccessDenial(address, body)) ?? error;
   const status = await findStatus(errorLine, AbortSignal.timeout(DATABASE_TIMEOUT_MS));
   return status ? new DatabaseUnavailable(`HTTP ${status}`) : error;
 }
 
-/** Sends a `PING` to see the status that the client hides. If a 401 passed for an outage, callers could fail open. */
-async function findAccessDenial(url: string, token = "", explanation = ""): Promise<Problem | undefined> {
+/** Sends a probe to see the status that the client hides. If a 401 passed for an outage, callers could fail open. */
+async function findAccessDenial(
+  { url = "", token }: DatabaseAddress,
+  failedBody: unknown,
+  explanation = "",
+): Promise<Problem | undefined> {
+  // A database may allow PING but deny the API key lookup. Unlike a write, that lookup is safe to repeat.
+  const body = JSON.stringify(Array.isArray(failedBody) && failedBody[0] === "hget" ? failedBody : ["PING"]);
   const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
   const signal = AbortSignal.timeout(DATABASE_TIMEOUT_MS);
-  const response = await fetch(url, { method: "POST", headers, body: '["PING"]', signal }).catch(() => {});
+  const response = await fetch(url, { method: "POST", headers, body, signal }).catch(() => {});
   response?.body?.cancel().catch(() => {});
   if (response?.status !== 401 && response?.status !== 403) return undefined;
   const advice = explanation || "check the database's token";
