@@ -43,7 +43,7 @@ export function readConnectionFile(file: string): Record<string, string> {
     );
   const text = decodeText(bytes);
   const variables = parseVariables(text);
-  if (bytes.includes(0) && hasMisdecodedSetting(text, variables))
+  if (bytes.includes(0) && hasMisdecodedSetting(bytes, variables))
     throw new Failure(
       EXIT.config,
       `--connection: ${JSON.stringify(file)} mixes encodings, such as UTF-8 and UTF-16, which hides a setting. Recreate it as UTF-8.`,
@@ -99,11 +99,15 @@ function wasParsed(line: string, name: string, variables: Record<string, string>
 }
 
 /** Whether text in a second encoding, such as a line appended by PowerShell 5's `>>`, would change one of our settings. */
-function hasMisdecodedSetting(text: string, variables: Record<string, string>): boolean {
+function hasMisdecodedSetting(bytes: Uint8Array, variables: Record<string, string>): boolean {
+  // Add a byte, because a UTF-16 decoder would discard an unpaired last one.
+  const text = decodeText(Buffer.concat([bytes, Buffer.from("\n")]));
   // Misdecoded as UTF-8, ASCII text is interleaved with NULs. As UTF-16, each pair of bytes becomes one wide character.
   const wideText = text.replace(/[\0-\xff]+/g, "\n");
   const wideBytes = [Buffer.from(wideText, "utf16le"), Buffer.from(wideText, "utf16le").swap16()];
-  const hiddenText = [...(text.match(/.?\0.*/g) ?? []), ...wideBytes].join("\n").replace(/[^\t\n\r -~]/g, "");
+  // Read to the end of the file, because a later line may override a hidden one.
+  const narrowText = text.match(/[^\n]?\0.*/s)?.[0].replace(/[\0\ufffd]/g, "") ?? "";
+  const hiddenText = `${narrowText}\n${wideBytes.join("\n").replace(/[^\t\n\r -~]/g, "")}`;
   const intended = { ...variables, ...parseVariables(hiddenText) };
   const shortNames = Object.values(findShortNamedCredentials(intended)?.names ?? {});
   const names = [...hiddenText.split(/[\n\r]+/).map(findSettingName), ...shortNames];

@@ -120,6 +120,7 @@ describe.each(ENCODERS)("an env file in %s", (encoding, encode) => {
       [LINES, "\u{feff}HOLDFAST_NAMESPACE=shop"],
       [LINES, "# für alle\r\nexport HOLDFAST_NAMESPACE='shop'\r\n"],
       [LINES, `${TOKEN}=rotated\n`],
+      [`${LINES}HOLDFAST_NAMESPACE=app\n`, "HOLDFAST_NAMESPACE=app2"],
       [
         `UPSTASH_REDIS_URL=${url}\nUPSTASH_REDIS_TOKEN=s3cret\n`,
         "UPSTASH_REDIS_URL=https://us1.upstash.io\n",
@@ -137,10 +138,17 @@ describe.each(ENCODERS)("an env file in %s", (encoding, encode) => {
       "STRIPE_KEY=sk_test\r\n",
       "UPSTASH_REDIS_URL=rediss://eu1.upstash.io\r\n",
       `${TOKEN}=s3cret\r\n`,
+      `${TOKEN}=s3cret`,
     ])("is read if the appended %j changes no setting", async (appended) => {
       expect(await read(Buffer.concat([encode(LINES), encodeOther(appended)]))).toEqual([url, "s3cret"]);
     });
   });
+});
+
+it("reads a file in which a later line overrides a setting in another encoding", async () => {
+  const hiddenLine = utf16("HOLDFAST_NAMESPACE=old\n").swap16();
+  const bytes = Buffer.concat([Buffer.from(LINES), hiddenLine, Buffer.from("HOLDFAST_NAMESPACE=café\n")]);
+  expect(await read(bytes, ["HOLDFAST_NAMESPACE"])).toEqual(["café"]);
 });
 
 it.each([
