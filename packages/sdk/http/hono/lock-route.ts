@@ -30,8 +30,8 @@ interface LockTimingOptions {
   /** How long to wait for the lock. Default: 0, which immediately returns 409 with Retry-After. */
   readonly waitMs?: number;
   /**
-   * How long the client waits before getting a 504. The handler keeps running under the lock. Range: 1 to 86,400,000
-   * ms. Default: unlimited.
+   * How long the client waits for the handler before getting a 504, excluding `waitMs`. The handler keeps running under
+   * the lock. Range: 1 to 86,400,000 ms. Default: unlimited.
    */
   readonly timeoutMs?: number;
   /** Maximum time to hold the lock, including sending the response body. Up to 86,400,000 ms. Default: 300,000. */
@@ -77,10 +77,10 @@ const KNOWN_OPTIONS = [
 /**
  * Hono middleware that runs downstream handlers for one request at a time per lock name. The lock is released before
  * the response's last byte is sent, so it's free once the client has the response. If the store is unresponsive, the
- * response is sent within a second and the release continues in the background. If a timeout responds first or the
- * client disconnects from a stream, the lock is held until the handler and its response body finish. If other
- * middleware hides when they finish, such as by dropping a stream, the lock is held for `maxHoldMs`. Prefer
- * `timeoutMs` to a handwritten upstream timeout that returns a response, which can release the lock during a stream.
+ * response is sent within a second and the release continues in the background. If `timeoutMs` or Hono's `timeout()`
+ * responds first, or the client disconnects from a stream, the lock is held until the handler and its response body
+ * finish. If other middleware hides when they finish, such as by dropping a stream, the lock is held for `maxHoldMs`.
+ * A handwritten upstream timeout that returns a response can release the lock during a stream.
  *
  * A disconnect doesn't cancel a stream, so use `c.req.raw.signal` to stop infinite streams. Unless a response is marked
  * as a stream (as by `streamText` and `streamSSE`), its first 64 KB are buffered before sending. If the lease is lost
