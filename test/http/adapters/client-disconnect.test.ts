@@ -58,8 +58,8 @@ describe.each([true, false])("idempotent() in Express with compareBody: %s", (co
 
 describe.concurrent("idempotent() in Express when the client disconnects from a streamed response", () => {
   /** Returns the retry's response body. */
-  async function leaveAndRetry(stream: RequestHandler): Promise<string> {
-    await using server = await serve(express().use(idempotent(stream, options)));
+  async function leaveAndRetry(stream: RequestHandler, app = express()): Promise<string> {
+    await using server = await serve(app.use(idempotent(stream, options)));
     const init = { method: "POST", headers: headersForAnn(), body: "unread" };
     await (await fetch(server.url, init)).body?.cancel();
     return await (await fetch(server.url, init)).text();
@@ -96,16 +96,23 @@ describe.concurrent("idempotent() in Express when the client disconnects from a 
     expect(await leaveAndRetry(stream)).toContain("answer-not-kept");
   });
 
-  it("reveals the disconnect to the handler within 2 seconds", async () => {
-    let firstEvent: Promise<string> | undefined;
-    await leaveAndRetry(({ socket }, response) => {
+  it.each(["request", "response"] as const)("emits the %s's close event within 2 seconds", async (target) => {
+    let deadline: Promise<string> | undefined;
+    let firstEvent: Promise<string | undefined> | undefined;
+    // Listen before `idempotent` runs, or it would count this listener as the handler's.
+    const app = express().use(({ socket }, _, next) => {
       // Timers fire in order even if the machine stalls, so race against one instead of measuring the time.
-      const deadline = new Promise((resolve) => socket.once("close", resolve))
+      deadline ??= new Promise((resolve) => socket.once("close", resolve))
         .then(() => nextTurn())
         .then(() => sleep(2000, "deadline"));
-      firstEvent = Promise.race([once(response, "close").then(() => "close"), deadline]);
-      response.once("close", () => response.end()).write("half");
+      next();
     });
+    await leaveAndRetry((request, response) => {
+      const closed = new Promise((resolve) => ({ request, response })[target].once("close", resolve));
+      firstEvent = Promise.race([closed.then(() => "close"), deadline]);
+      response.write("half");
+      return closed.then(() => response.end());
+    }, app);
     expect(await firstEvent).toBe("close");
   });
 
