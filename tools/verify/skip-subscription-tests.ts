@@ -1,4 +1,5 @@
 import { beforeEach } from "vitest";
+import { createScript } from "../../packages/dev/testing/contract/client-fixtures.ts";
 import type { Store } from "../../packages/sdk/core/index.ts";
 import { NoStreamsError } from "../../packages/sdk/core/store/subscribe.ts";
 
@@ -20,6 +21,28 @@ async function hasNoStreams(store: Store): Promise<boolean> {
     return false;
   } catch (error) {
     return error instanceof NoStreamsError;
+  } finally {
+    controller.abort();
+  }
+}
+
+/** Skips the test that relies on `PUBLISH` to count subscribers if it counts none. Locks work without that count. */
+export function skipIfNoSubscriberCount(makeStore: () => Promise<Store>): void {
+  beforeEach(async ({ task, skip }) => {
+    if (task.name.includes("unsubscribes on the server") && (await hasNoSubscriberCount(await makeStore())))
+      skip("this server's PUBLISH doesn't count subscribers");
+  });
+}
+
+async function hasNoSubscriberCount(store: Store): Promise<boolean> {
+  // A cluster node counts only its own subscribers, and the test allows for that.
+  if (!store.subscribe || store.slotOf) return false;
+  const channel = `verify-${crypto.randomUUID()}`;
+  const controller = new AbortController();
+  try {
+    await store.subscribe(channel, () => {}, controller.signal);
+    const script = await createScript("return redis.call('PUBLISH', ARGV[1], ARGV[2])");
+    return (await store.run(script, [], [channel, "anybody?"])) === 0;
   } finally {
     controller.abort();
   }

@@ -6,7 +6,7 @@ import { loadEnvironment } from "../../packages/cli/load-environment.ts";
 import { scaledStoreContract } from "../../packages/dev/testing/contract/store-contract.ts";
 import { measureTimeScale, probe } from "./probe-database.ts";
 import { createBudget } from "./redis-command-budget.ts";
-import { skipIfNoStreams } from "./skip-subscription-tests.ts";
+import { skipIfNoStreams, skipIfNoSubscriberCount } from "./skip-subscription-tests.ts";
 
 // `run.ts` runs this file in Vitest. Keys are logged to a file so `run.ts` can delete them however this process exits.
 
@@ -29,6 +29,7 @@ afterEach(async ({ task }) => {
     await makeStore().then(probe).catch(stop);
 });
 skipIfNoStreams(makeStore);
+skipIfNoSubscriberCount(makeStore);
 scaledStoreContract({ name: `your database, over ${database.over}`, makeStore }, timeScale);
 
 function stop(error: Error): never {

@@ -1,8 +1,11 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
+import { request } from "node:http";
+import { text as readText } from "node:stream/consumers";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
+import { serve } from "../../test/support/http-server.ts";
 import { startMockRestServer } from "../../test/support/mock-serverless-redis-http.ts";
 import { MAX_COMMANDS } from "./redis-command-budget.ts";
 
@@ -70,6 +73,28 @@ it("npm run verify skips only the subscription tests, and says why, if the serve
   expect(output).toMatch(/Tests +\d{2,} passed \| 2 skipped/);
   expect(output).toContain("doesn't offer subscriptions");
   expect(output).toContain("All its keys are deleted.");
+});
+
+it("npm run verify skips one test, and says why, if PUBLISH doesn't count subscribers", {
+  timeout: 180_000,
+}, async () => {
+  await using proxy = await serve(async (incoming, outgoing) => {
+    const { url, method, headers } = incoming;
+    const body = await readText(incoming).catch(() => "");
+    // These are the messages that doctor and the contract tests publish.
+    const isPublish = /"(message \d|anybody\?)"/.test(body);
+    const forwarded = request(gateway.url + url, { method, headers }, async (reply) => {
+      outgoing.writeHead(Number(reply.statusCode), reply.headers);
+      if (isPublish) outgoing.end((await readText(reply)).replace('"result":1', '"result":0'));
+      else reply.pipe(outgoing);
+    });
+    outgoing.on("close", () => forwarded.destroy());
+    forwarded.on("error", () => outgoing.destroy()).end(body);
+  });
+  const { code, output } = await verifyAt({ url: proxy.url, token: TOKEN }).ended;
+  expect(code, output).toBe(0);
+  expect(output).toMatch(/Tests +\d{2,} passed \| 1 skipped/);
+  expect(output).toContain("PUBLISH doesn't count subscribers");
 });
 
 it("npm run verify exits with code 1 and cleans up without exceeding --max-commands if the limit is too low", async () => {
