@@ -223,6 +223,8 @@ export async function play(drawn: Scene, store: Store, guard?: MiddlewareHandler
     sent.push(Promise.resolve(app.request("/pay", request)).then(receive));
   }
   await Promise.all(sent);
+  // A request that timed out may still be waiting for the lock, and then run its handler.
+  await pause(drawn.waitMs);
   do await pause(300);
   while (seen.running > 0 || pendingDebits > 0);
   return { ...seen, name };

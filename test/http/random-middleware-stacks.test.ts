@@ -133,16 +133,6 @@ onEveryEngine("idempotency() and lockRoute() in randomly generated Hono apps", (
     );
   }
 
-  /** If `timeout()` responds before a mounted `lockRoute` starts, the lock can be held for `maxHoldMs`. */
-  function startsAfterTimeout({ shape, before, between, lockComesFirst }: Scene): boolean {
-    const kinds = [...before, ...(lockComesFirst ? [] : between)].map(({ kind }) => kind);
-    return (
-      shape === "mounted" &&
-      kinds.includes("timeout") &&
-      kinds.filter((kind) => kind === "slow before").length > 1
-    );
-  }
-
   function createGuard(
     { waitMs, timeoutMs }: Scene,
     scope: () => string,
@@ -210,7 +200,7 @@ onEveryEngine("idempotency() and lockRoute() in randomly generated Hono apps", (
   });
 
   it("lockRoute releases the lock after the handler finishes", { timeout: TEST_LIMIT_MS }, async () => {
-    const scenes = scene.filter((drawn) => showsEveryEnd(drawn) && !startsAfterTimeout(drawn));
+    const scenes = scene.filter(showsEveryEnd);
     const property = fc.asyncProperty(scenes, fc.boolean(), async (drawn, hasKeys) => {
       // Raise `lockAtMostForMs`, because a stream canceled at that limit has no observable end.
       const guard = hasKeys ? createGuard(drawn, () => crypto.randomUUID(), 60_000) : undefined;
