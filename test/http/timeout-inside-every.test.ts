@@ -1,6 +1,7 @@
 import { type Context, type Handler, Hono, type MiddlewareHandler } from "hono";
 import { every, except } from "hono/combine";
 import { HTTPException } from "hono/http-exception";
+import { stream } from "hono/streaming";
 import { timeout } from "hono/timeout";
 import { describe, expect, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
@@ -116,6 +117,21 @@ onEveryEngine("a timeout inside Hono's every()", (fixture) => {
       expect(await locks.tryAcquire(name)).toBeNull();
       responded.open();
       expect(await locks.request(name, { waitMs: 2000 }, () => "acquired")).toBe("acquired");
+    });
+
+    it("the lock is released after a large stream that starts when both have reached their timeoutMs", async () => {
+      const [name, bothTimedOut] = [fixture.name(), gate()];
+      const watchGuard: MiddlewareHandler = (_, next) => next().finally(bothTimedOut.open);
+      const slow: MiddlewareHandler = (_, next) => bothTimedOut.opened.then(next);
+      const steps = combine(lockRoute(name, timed()), watchGuard, idempotency(timed()), slow);
+      const app = new Hono().post("/pay", steps, (c) =>
+        stream(c, async (body) => {
+          for (let part = 0; part < 4; part++) await body.write("x".repeat(40_000));
+        }),
+      );
+      const response = await app.request("/pay", { method: "POST", headers: headersForAnn() });
+      expect(await response.json()).toMatchObject({ status: 504 });
+      expect(await fixture.client().locks.request(name, { waitMs: 5000 }, () => "acquired")).toBe("acquired");
     });
 
     it("the lock is released if a timeout between them fires after the handler has returned", async () => {

@@ -143,7 +143,9 @@ async function handleRequest<E extends Env>(
  * timeout's status or Retry-After, and release the key.
  */
 function dropHandlerResponse(c: Context): void {
-  const isTimeoutResponse = c.finalized && c.res.status >= 400 && isolateHeaders(c).isStepRunning;
+  // Work inside `every()` isn't a step, so also recognize the 504 from `lockRoute` by its error.
+  const isWorkRunning = isolateHeaders(c).isStepRunning || c.error instanceof Refusal;
+  const isTimeoutResponse = c.finalized && c.res.status >= 400 && isWorkRunning;
   if (!isTimeoutResponse) dropResponse(c);
 }
 
