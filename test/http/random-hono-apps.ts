@@ -167,7 +167,7 @@ function createApp(
   const create = (list: Scene["before"]) =>
     list.map(({ kind, answer }) => returnOnlyResponses(OTHERS[kind](answer)));
   const limit = drawn.lockTimeoutMs === undefined ? {} : { timeoutMs: drawn.lockTimeoutMs };
-  const lock = lockRoute(name, { store, waitMs: drawn.waitMs, maxHoldMs: 10_000, ...limit });
+  const lock = lockRoute(name, { store, waitMs: drawn.waitMs, maxHoldMs: 10_000 + drawn.waitMs, ...limit });
   const ours = [...(guard ? [guard] : []), ...create(drawn.between), ...(drawn.locked ? [lock] : [])];
   if (drawn.lockComesFirst) ours.reverse();
   const chain = [...ours, ...create(drawn.after)] as MiddlewareHandler[];

@@ -119,12 +119,20 @@ onEveryEngine("a timeout inside Hono's every()", (fixture) => {
       expect(await locks.request(name, { waitMs: 2000 }, () => "acquired")).toBe("acquired");
     });
 
-    it("the lock is released after a large stream that starts when both have reached their timeoutMs", async () => {
-      const [name, bothTimedOut] = [fixture.name(), gate()];
-      const watchGuard: MiddlewareHandler = (_, next) => next().finally(bothTimedOut.open);
-      const slow: MiddlewareHandler = (_, next) => bothTimedOut.opened.then(next);
-      const steps = combine(lockRoute(name, timed()), watchGuard, idempotency(timed()), slow);
-      const app = new Hono().post("/pay", steps, (c) =>
+    /** Steps that call `next` only after both middlewares have reached their `timeoutMs`. */
+    function outlastBothTimeouts(name: string): MiddlewareHandler[] {
+      const bothTimedOut = gate();
+      return [
+        lockRoute(name, timed()),
+        (_, next) => next().finally(bothTimedOut.open),
+        idempotency(timed()),
+        (_, next) => bothTimedOut.opened.then(next),
+      ];
+    }
+
+    it("the lock is released after a large stream that starts when both have timed out", async () => {
+      const name = fixture.name();
+      const app = new Hono().post("/pay", combine(...outlastBothTimeouts(name)), (c) =>
         stream(c, async (body) => {
           for (let part = 0; part < 4; part++) await body.write("x".repeat(40_000));
         }),
@@ -132,6 +140,16 @@ onEveryEngine("a timeout inside Hono's every()", (fixture) => {
       const response = await app.request("/pay", { method: "POST", headers: headersForAnn() });
       expect(await response.json()).toMatchObject({ status: 504 });
       expect(await fixture.client().locks.request(name, { waitMs: 5000 }, () => "acquired")).toBe("acquired");
+    });
+
+    it("a middleware's response is replayed if it comes when both have timed out", async () => {
+      const decline = vi.fn<MiddlewareHandler>(async (c) => c.text("no credit", 402));
+      const steps = combine(...outlastBothTimeouts(fixture.name()), decline);
+      const app = new Hono().post("/pay", steps, (c) => c.text("paid"));
+      const request = { method: "POST", headers: headersForAnn() };
+      expect(await (await app.request("/pay", request)).json()).toMatchObject({ status: 504 });
+      expect(await (await app.request("/pay", request)).text()).toBe("no credit");
+      expect(decline).toHaveBeenCalledOnce();
     });
 
     it("the lock is released if a timeout between them fires after the handler has returned", async () => {

@@ -86,6 +86,7 @@ async function handleRequest<E extends Env>(
   const typedContext = c as unknown as Context<{ Variables: IdempotencyVariables }>;
   const hadResponse = c.finalized;
   let handlerTracker: HandlerTracker | undefined;
+  let isAbandoned = false;
   let storageDecision: { readonly bodyError?: unknown } = {};
 
   const guardResult = await guard({
@@ -105,9 +106,11 @@ async function handleRequest<E extends Env>(
       const verdict = handlerTracker.ended.then(async (handlerOutcome) => {
         const isFromOtherRoute =
           c.finalized && classifyInnerRequest(c.res, guard, c.req.raw) === "another route";
+        // After our own timeout, nobody reads the handler's response, even if it became `c.res`.
+        const isUnsent = isAbandoned && handlerOutcome.handlerResponse && !handlerOutcome.hasRejected;
         const decision = await chooseWhatToStore(
           c,
-          handlerOutcome,
+          isUnsent ? { ...handlerOutcome, isPreempted: true } : handlerOutcome,
           { ...rules, inheritedHeaders },
           run.signal,
           earlySendControl,
@@ -123,7 +126,10 @@ async function handleRequest<E extends Env>(
         verdict,
         responseDue,
         onStored: responseStored.resolve,
-        abandon: () => dropHandlerResponse(c),
+        abandon() {
+          isAbandoned = true;
+          dropHandlerResponse(c);
+        },
       };
     },
   });
@@ -143,9 +149,7 @@ async function handleRequest<E extends Env>(
  * timeout's status or Retry-After, and release the key.
  */
 function dropHandlerResponse(c: Context): void {
-  // Work inside `every()` isn't a step, so also recognize the 504 from `lockRoute` by its error.
-  const isWorkRunning = isolateHeaders(c).isStepRunning || c.error instanceof Refusal;
-  const isTimeoutResponse = c.finalized && c.res.status >= 400 && isWorkRunning;
+  const isTimeoutResponse = c.finalized && c.res.status >= 400 && isolateHeaders(c).isStepRunning;
   if (!isTimeoutResponse) dropResponse(c);
 }
 
