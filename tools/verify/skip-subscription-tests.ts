@@ -26,11 +26,11 @@ async function hasNoStreams(store: Store): Promise<boolean> {
   }
 }
 
-/** Skips the test that relies on `PUBLISH` to count subscribers if it counts none. Locks work without that count. */
+/** Skips the test that relies on `PUBLISH` to count subscribers if it counts none. Locks stay exclusive without it. */
 export function skipIfNoSubscriberCount(makeStore: () => Promise<Store>): void {
   beforeEach(async ({ task, skip }) => {
     if (task.name.includes("unsubscribes on the server") && (await hasNoSubscriberCount(await makeStore())))
-      skip("this server's PUBLISH doesn't count subscribers");
+      skip("this server's PUBLISH doesn't count subscribers, so waiters can lose their place after one dies");
   });
 }
 
