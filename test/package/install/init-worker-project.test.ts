@@ -20,8 +20,9 @@ it("a project created by holdfast init serves the dashboard under wrangler dev, 
     readFileSync(settings, "utf8").replace(":8079", `:${gatewayPort}`).replace(":8787", `:${port}`),
   );
   const get = (path: string, headers = {}) => fetch(`http://localhost:${port}${path}`, { headers });
+  // Without `--silent`, npm 12 adds its own notices to the output.
   const keys = (...args: string[]) =>
-    project.run("npx", "--no-install", "holdfast", "keys", ...args, "--connection", ".dev.vars");
+    project.run("npx", "--silent", "--no-install", "holdfast", "keys", ...args, "--connection", ".dev.vars");
   await withWorkerDev(project.folder, { port, gatewayPort }, async () => {
     const [, script] = /src="\.(\/assets\/[^"]+\.js)"/.exec(await (await get("/")).text()) ?? [];
     expect((await get(`${script}`)).headers.get("content-type")).toMatch(/javascript/);
