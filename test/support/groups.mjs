@@ -98,6 +98,13 @@ export const GROUPS = {
     builds: ["build"],
     maxWorkers: 4,
   },
+  /** CPU-heavy tests that time out if they share a small machine with other files. */
+  sequential: {
+    folders: [],
+    programs: ["redis-server", "chromium"],
+    builds: ["//#bundle"],
+    maxWorkers: 1,
+  },
   /** Developer tooling: built packages, `npm start`, documentation snippets, and measurement tools. */
   tools: {
     folders: [

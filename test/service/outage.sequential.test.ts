@@ -6,8 +6,11 @@ import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { startRedisServer } from "../../packages/dev/testing/node/index.ts";
 import { type Client, createClient } from "../../packages/sdk/client/index.ts";
 import { startChromium } from "../support/chromium.ts";
+import { onAttemptFailure } from "../support/isolate-failed-test-attempts.ts";
 
 // First the database fails, then the service, while a hundred clients hold and wait for locks and a dashboard is open.
+// The clients and the service share one event loop. If it's starved of CPU, requests time out and their retries keep it
+// overloaded, so this file runs alone.
 
 const KEY = "operator-key-of-the-outage-test";
 const CLIENTS = 100;
@@ -23,6 +26,9 @@ test("leases, waiting clients, and an open dashboard survive a database outage a
   const serve = () => startServer({ host: "127.0.0.1", port, variables, site: SITE, graceMs: 100 });
   let server: RunningServer = await serve();
   const clients = Array.from({ length: CLIENTS }, () => createClient({ url: server.url, token: KEY }));
+  const closeClients = () => Promise.allSettled(clients.map((client) => client.close()));
+  // A test that times out keeps running, and its clients would overload the retry.
+  onAttemptFailure(() => void closeClients());
   const browser = await startChromium();
   try {
     const page = await browser.newPage();
@@ -63,7 +69,7 @@ test("leases, waiting clients, and an open dashboard survive a database outage a
     expect(await page.evaluate(() => "neverReloaded" in globalThis)).toBe(true);
   } finally {
     await browser.close();
-    await Promise.all(clients.map((client) => client.close().catch(() => {})));
+    await closeClients();
     await server.stop();
     await database.close();
   }
