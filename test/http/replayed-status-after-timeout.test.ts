@@ -118,6 +118,23 @@ onEveryEngine("Hono's idempotency() when a timeout sets c.status()", (fixture) =
       },
     );
 
+    it.each([
+      [500, new Error("commit failed")],
+      [403, new HTTPException(403)],
+    ])("replays a %i if middleware rejects the handler's 201 after timeoutMs", async (status, error) => {
+      const timedOut = gate();
+      const commit: MiddlewareHandler = async (_c, next) => {
+        await next();
+        await timedOut.opened;
+        throw error;
+      };
+      const pay = (c: Context) => c.json("paid", 201);
+      const { send, retry } = createCaller([createGuard({ timeoutMs: 50 }), commit, pay]);
+      expect(await send()).toEqual([504, '"sorry"']);
+      timedOut.open();
+      expect(await retry()).toEqual([status, '"sorry"']);
+    });
+
     it.each(["in front", "behind"])(
       "replays the handler's 200 if the timeout fired while waiting for lockRoute (timeout position: %s)",
       async (where) => {

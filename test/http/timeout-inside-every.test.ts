@@ -31,6 +31,19 @@ const return408AfterTimeout: MiddlewareHandler = (_, next) =>
     new Promise<Response>((resolve) => setTimeout(resolve, 500, new Response(null, { status: 408 }))),
   ]);
 
+function largeStream(c: Context): Response {
+  return stream(c, async (body) => {
+    for (let part = 0; part < 20; part++) await body.write("x".repeat(40_000));
+  });
+}
+
+/** Imitates a response that `fetch` has decompressed, which is normally sent while it's being stored. */
+function largeProxiedBody(c: Context): Response {
+  c.header("content-encoding", "gzip");
+  c.header("transfer-encoding", "chunked");
+  return Object.defineProperty(largeStream(c), "url", { value: "http://localhost/report" });
+}
+
 /** Sends a request whose slow middleware continues only after the response, and then retries it. */
 async function timeOutThenRetry(
   createSteps: (slow: MiddlewareHandler) => MiddlewareHandler[],
@@ -130,13 +143,12 @@ onEveryEngine("a timeout inside Hono's every()", (fixture) => {
       ];
     }
 
-    it("the lock is released after a large stream that starts when both have timed out", async () => {
+    it.each([
+      ["stream", largeStream],
+      ["proxied body", largeProxiedBody],
+    ])("the lock is released after a large %s that starts when both have timed out", async (_, handler) => {
       const name = fixture.name();
-      const app = new Hono().post("/pay", combine(...outlastBothTimeouts(name)), (c) =>
-        stream(c, async (body) => {
-          for (let part = 0; part < 4; part++) await body.write("x".repeat(40_000));
-        }),
-      );
+      const app = new Hono().post("/pay", combine(...outlastBothTimeouts(name)), handler);
       const response = await app.request("/pay", { method: "POST", headers: headersForAnn() });
       expect(await response.json()).toMatchObject({ status: 504 });
       expect(await fixture.client().locks.request(name, { waitMs: 5000 }, () => "acquired")).toBe("acquired");
@@ -150,6 +162,18 @@ onEveryEngine("a timeout inside Hono's every()", (fixture) => {
       expect(await (await app.request("/pay", request)).json()).toMatchObject({ status: 504 });
       expect(await (await app.request("/pay", request)).text()).toBe("no credit");
       expect(decline).toHaveBeenCalledOnce();
+    });
+
+    it("a middleware's changes to the response are replayed if both have timed out", async () => {
+      const redact: MiddlewareHandler = async (c, next) => {
+        await next();
+        c.res = new Response("redacted");
+      };
+      const steps = combine(...outlastBothTimeouts(fixture.name()));
+      const app = new Hono().post("/pay", steps, redact, (c) => c.text("card number"));
+      const request = { method: "POST", headers: headersForAnn() };
+      expect(await (await app.request("/pay", request)).json()).toMatchObject({ status: 504 });
+      expect(await (await app.request("/pay", request)).text()).toBe("redacted");
     });
 
     it("the lock is released if a timeout between them fires after the handler has returned", async () => {

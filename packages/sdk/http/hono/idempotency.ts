@@ -86,7 +86,6 @@ async function handleRequest<E extends Env>(
   const typedContext = c as unknown as Context<{ Variables: IdempotencyVariables }>;
   const hadResponse = c.finalized;
   let handlerTracker: HandlerTracker | undefined;
-  let isAbandoned = false;
   let storageDecision: { readonly bodyError?: unknown } = {};
 
   const guardResult = await guard({
@@ -102,15 +101,17 @@ async function handleRequest<E extends Env>(
       const inheritedHeaders = readHeaders(c);
       handlerTracker = trackHandler(c, next, () => keyClaim.keyState === "used");
       const [readyToSend, responseStored] = [withResolvers(), withResolvers()];
-      const earlySendControl = { allow: readyToSend.resolve, stored: responseStored.promise };
+      const earlySendControl = {
+        allow: readyToSend.resolve,
+        stored: responseStored.promise,
+        isAbandoned: false,
+      };
       const verdict = handlerTracker.ended.then(async (handlerOutcome) => {
         const isFromOtherRoute =
           c.finalized && classifyInnerRequest(c.res, guard, c.req.raw) === "another route";
-        // After our own timeout, nobody reads the handler's response, even if it became `c.res`.
-        const isUnsent = isAbandoned && handlerOutcome.handlerResponse && !handlerOutcome.hasRejected;
         const decision = await chooseWhatToStore(
           c,
-          isUnsent ? { ...handlerOutcome, isPreempted: true } : handlerOutcome,
+          handlerOutcome,
           { ...rules, inheritedHeaders },
           run.signal,
           earlySendControl,
@@ -127,7 +128,7 @@ async function handleRequest<E extends Env>(
         responseDue,
         onStored: responseStored.resolve,
         abandon() {
-          isAbandoned = true;
+          earlySendControl.isAbandoned = true;
           dropHandlerResponse(c);
         },
       };
