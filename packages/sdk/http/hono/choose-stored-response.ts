@@ -34,8 +34,6 @@ interface StorageDecision {
 interface EarlySendControl {
   readonly allow: () => void;
   readonly stored: Promise<void>;
-  /** Whether the client already got a problem response, such as a 504, so nobody will read `c.res`. */
-  readonly isAbandoned: boolean;
 }
 
 /** Never rejects, because an error inside `once` would release the key. */
@@ -74,7 +72,6 @@ async function chooseResponse(
     // Servers send compressed bodies in chunks, so this may be a short result to replay or a stream that must not wait.
     if (
       c.res === response &&
-      !earlySendControl.isAbandoned &&
       correctedResponse.body &&
       isChunked(correctedResponse) &&
       !isStreamingResponse(correctedResponse)
@@ -91,7 +88,6 @@ async function chooseResponse(
     // A timeout responded while the body was being read.
     if (c.res !== response) return { stored: await drainIfNotStored(stored, unread, lostSignal) };
     if (unread !== response) replaceWithCopy(c, unread);
-    if (earlySendControl.isAbandoned) return { stored: await drainIfNotStored(stored, c.res, lostSignal) };
     return { stored };
   } catch (bodyError) {
     return { stored: INTERRUPTED_RESPONSE, bodyError };

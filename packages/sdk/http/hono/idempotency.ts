@@ -101,11 +101,7 @@ async function handleRequest<E extends Env>(
       const inheritedHeaders = readHeaders(c);
       handlerTracker = trackHandler(c, next, () => keyClaim.keyState === "used");
       const [readyToSend, responseStored] = [withResolvers(), withResolvers()];
-      const earlySendControl = {
-        allow: readyToSend.resolve,
-        stored: responseStored.promise,
-        isAbandoned: false,
-      };
+      const earlySendControl = { allow: readyToSend.resolve, stored: responseStored.promise };
       const verdict = handlerTracker.ended.then(async (handlerOutcome) => {
         const isFromOtherRoute =
           c.finalized && classifyInnerRequest(c.res, guard, c.req.raw) === "another route";
@@ -127,10 +123,7 @@ async function handleRequest<E extends Env>(
         verdict,
         responseDue,
         onStored: responseStored.resolve,
-        abandon() {
-          earlySendControl.isAbandoned = true;
-          dropHandlerResponse(c);
-        },
+        abandon: () => dropHandlerResponse(c),
       };
     },
   });
