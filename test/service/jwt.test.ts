@@ -167,10 +167,11 @@ describe("JWTs signed with a shared secret", () => {
   });
 
   test("an expired token is rejected even if it was accepted before", async () => {
+    vi.useFakeTimers({ toFake: ["Date"] });
     const caller = callerWith({ ...shared, clockToleranceS: 0 });
     const token = await signed({ exp: now() + 1 });
     expect((await me(caller, token)).status).toBe(200);
-    vi.useFakeTimers({ toFake: ["Date"], now: Date.now() + 1001 });
+    vi.setSystemTime(Date.now() + 1001);
     expectProblem(await me(caller, token), 401, "unauthorized", INVALID_TOKEN_CHALLENGE);
   });
 

@@ -110,8 +110,10 @@ test("/v1/stuck returns failed and overdue jobs with their errors", async () => 
     throw new Error("no rows");
   };
   await cron.run({ job: "failed", occurrence: lastHour, throwOnFailure: false }, fail);
-  const earlier = new Date(Date.UTC(new Date().getUTCFullYear() - 1, 0, 1));
-  await cron.run({ job: "overdue", occurrence: earlier, schedule: "0 0 1 1 *", throwOnFailure: false }, fail);
+  // This yearly job was last due six months ago, so it's overdue on any date.
+  const earlier = new Date(Date.UTC(lastHour.getUTCFullYear() - 1, lastHour.getUTCMonth() - 6, 1));
+  const schedule = `0 0 1 ${earlier.getUTCMonth() + 1} *`;
+  await cron.run({ job: "overdue", occurrence: earlier, schedule, throwOnFailure: false }, fail);
 
   await vi.waitFor(async () => expect((await stuck(app)).jobs.complete).toBe(true), WAIT_OPTIONS);
   const { jobs } = await stuck(app);
