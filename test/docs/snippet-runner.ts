@@ -1,9 +1,11 @@
 import { execFile } from "node:child_process";
+import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll } from "vitest";
 import { startLocalServer } from "../../packages/dev/gateway/engine/start-local-server.ts";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
+import { avoidOccurrenceChange } from "../support/avoid-occurrence-change.ts";
 import { userEnvironment } from "../support/install-package.ts";
 import { startWorker } from "../support/start-built-worker.ts";
 import type { Block } from "./markdown-code-blocks.ts";
@@ -12,6 +14,7 @@ const TOKEN = "local-token";
 const TIMEOUT_MS = 30_000;
 /** Preserves exported variables between blocks, as a reader's shell would. */
 const SHARED_SHELL_SCRIPT = 'touch exports; . ./exports; . "$0"; export -p > exports';
+const CRON_EXPRESSION_PATTERN = / \* \*/;
 
 /** Starts the gateway, lock service, and Redis server that the docs assume, once per test file. */
 export function useSnippetRunner() {
@@ -55,8 +58,29 @@ export function useSnippetRunner() {
     return stdout + stderr;
   }
 
+  async function run(snippet: Block, folder: string): Promise<string> {
+    if (CRON_EXPRESSION_PATTERN.test(snippet.code)) await avoidOccurrenceChange();
+    const file = join(folder, snippetFileName(snippet));
+    return snippet.language === "sh"
+      ? execute("bash", ["-euo", "pipefail", "-c", SHARED_SHELL_SCRIPT, file], folder)
+      : execute(process.execPath, ["--no-warnings", file], folder);
+  }
+
+  /** Clears the database and shell variables that the snippets on a page share. */
+  async function startPage(folder: string): Promise<void> {
+    await gateway.command("FLUSHALL");
+    await rm(join(folder, "exports"), { force: true });
+  }
+
   return {
     execute,
+    run,
+    startPage,
+    /** Restarts a page and reruns the snippets before `snippet`, so a retry doesn't see the failed attempt's data. */
+    async rewindTo(snippet: Block, snippets: readonly Block[], folder: string): Promise<void> {
+      await startPage(folder);
+      for (const earlier of snippets.slice(0, snippets.indexOf(snippet))) await run(earlier, folder);
+    },
     /** The database's environment variables. */
     variables,
     command: (name: string) => gateway.command(name),
@@ -70,14 +94,6 @@ export function useSnippetRunner() {
         codeWithKey.replaceAll(/\b(?:127\.0\.0\.1|localhost):(\d+)\b/g, (host, port) => hosts[port] ?? host)
       );
     },
-    run: (snippet: Block, folder: string): Promise<string> =>
-      snippet.language === "sh"
-        ? execute(
-            "bash",
-            ["-euo", "pipefail", "-c", SHARED_SHELL_SCRIPT, join(folder, snippetFileName(snippet))],
-            folder,
-          )
-        : execute(process.execPath, ["--no-warnings", join(folder, snippetFileName(snippet))], folder),
   };
 }
 

@@ -37,7 +37,7 @@ describe("code snippets in the docs", { timeout: 60_000 }, () => {
     beforeAll(async () => {
       folder = await folderOf(snippets, files, libraries);
       // Snippets on the same page share data, as they would for a reader.
-      await reader.command("FLUSHALL");
+      await reader.startPage(folder);
     });
     afterAll(() => rm(folder, { recursive: true, force: true }));
 
@@ -48,9 +48,10 @@ describe("code snippets in the docs", { timeout: 60_000 }, () => {
       },
     );
 
-    it.each(snippets)(
+    it.for(snippets)(
       "the snippet at line $line ($language) runs and prints any documented output",
-      async (snippet) => {
+      async (snippet, { task }) => {
+        if (task.result?.retryCount) await reader.rewindTo(snippet, snippets, folder);
         expect(await reader.run(snippet, folder)).toContain(snippet.note);
       },
     );

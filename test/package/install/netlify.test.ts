@@ -1,5 +1,6 @@
 import { delimiter, join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
+import { avoidOccurrenceChange } from "../../support/avoid-occurrence-change.ts";
 import { installedPath } from "../../support/install-package.ts";
 import { compilerOptions, type Project, usePackage } from "./consumer-projects.ts";
 import {
@@ -167,6 +168,7 @@ it.each(["digest", "reminders"])(
   async (job) => {
     backend.failures = 1;
     expect(await (await call(job)).text()).toMatch(/status 500|returned 500/);
+    await avoidOccurrenceChange();
     expect(Math.max(...(await sendConcurrently(() => call(job))))).toBeLessThan(300);
     expect(backend.written).toEqual([job]);
   },

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, it, vi } from "vitest";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
+import { avoidOccurrenceChange } from "../../support/avoid-occurrence-change.ts";
 import { type Project, usePackage } from "./consumer-projects.ts";
 import {
   DENO_FOLDER,
@@ -87,6 +88,7 @@ it("the Supabase cron job requires the secret, runs again after a 500, and succe
   await using digest = await start("digest");
   const fire = () => fetch(digest.url, AUTHORIZED);
   expect((await fetch(digest.url, { method: "POST" })).status).toBe(401);
+  await avoidOccurrenceChange();
   backend.failures = 1;
   expect((await fire()).status).toBe(500);
   expect(await sendConcurrently(fire)).toContain(201);

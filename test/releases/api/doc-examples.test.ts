@@ -1,5 +1,5 @@
 import { globSync, readFileSync } from "node:fs";
-import { rm, symlink, writeFile } from "node:fs/promises";
+import { symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
@@ -93,15 +93,16 @@ it("the documentation examples of every release type-check against the current p
 
 describe.each(releasesToRun)("$name", ({ pages }) => {
   describe.each(pages)("$page", ({ snippets }) => {
-    beforeAll(async () => {
-      await reader.command("FLUSHALL");
-      await rm(join(project.folder, "exports"), { force: true });
-    });
+    beforeAll(() => reader.startPage(project.folder));
 
-    it.each(snippets)("the example at line $line still runs against the current package", async (snippet) => {
-      expect(await reader.run(snippet, project.folder)).toContain(
-        REWORDED_MESSAGES[snippet.note] ?? snippet.note,
-      );
-    });
+    it.for(snippets)(
+      "the example at line $line still runs against the current package",
+      async (snippet, { task }) => {
+        if (task.result?.retryCount) await reader.rewindTo(snippet, snippets, project.folder);
+        expect(await reader.run(snippet, project.folder)).toContain(
+          REWORDED_MESSAGES[snippet.note] ?? snippet.note,
+        );
+      },
+    );
   });
 });
