@@ -110,17 +110,19 @@ test("/v1/stuck returns failed and overdue jobs with their errors", async () => 
     throw new Error("no rows");
   };
   await cron.run({ job: "failed", occurrence: lastHour, throwOnFailure: false }, fail);
-  // This yearly job was last due six months ago, so it's overdue on any date.
+  // These yearly jobs were last due six months ago, so they're overdue on any date.
   const earlier = new Date(Date.UTC(lastHour.getUTCFullYear() - 1, lastHour.getUTCMonth() - 6, 1));
   const schedule = `0 0 1 ${earlier.getUTCMonth() + 1} *`;
   await cron.run({ job: "overdue", occurrence: earlier, schedule, throwOnFailure: false }, fail);
+  await cron.run({ job: "stopped", occurrence: earlier, schedule }, () => 1);
 
   await vi.waitFor(async () => expect((await stuck(app)).jobs.complete).toBe(true), WAIT_OPTIONS);
   const { jobs } = await stuck(app);
-  expect(jobs).toMatchObject({ total: 3, inTrouble: 2 });
+  expect(jobs).toMatchObject({ total: 4, inTrouble: 3 });
   expect(jobs.worst).toMatchObject([
     { job: "failed", state: "failed", overdue: false, error: expect.stringContaining("no rows") },
     { job: "overdue", state: "missed", overdue: true, error: expect.stringContaining("no rows") },
+    { job: "stopped", state: "missed", overdue: true, error: null },
   ]);
 });
 
