@@ -99,10 +99,22 @@ describe.each(releasesToRun)("$name", ({ pages }) => {
       "the example at line $line still runs against the current package",
       async (snippet, { task }) => {
         if (task.result?.retryCount) await reader.rewindTo(snippet, snippets, project.folder);
-        expect(await reader.run(snippet, project.folder)).toContain(
-          REWORDED_MESSAGES[snippet.note] ?? snippet.note,
-        );
+        expect(await reader.run(snippet, project.folder)).toContain(expectedOutput(snippet));
       },
     );
   });
 });
+
+function expectedOutput({ note }: Block): string {
+  if (note === "every delivery within the hour is for 02:00" && hasBerlinSkippedTwoOClock())
+    return note.replace("02:00", "03:00");
+  return REWORDED_MESSAGES[note] ?? note;
+}
+
+/** Berlin's clocks jump from 02:00 to 03:00 on the last Sunday of March, at 01:00 UTC. */
+function hasBerlinSkippedTwoOClock(): boolean {
+  // A daily job's occurrence begins a minute early.
+  const time = new Date(Date.now() + 60_000);
+  const isLastSundayOfMarch = time.getUTCMonth() === 2 && time.getUTCDate() >= 25 && time.getUTCDay() === 0;
+  return isLastSundayOfMarch && time.getUTCHours() >= 1;
+}
