@@ -123,6 +123,8 @@ const expressSetup = edit(
 const pollingJob = { ...neverRetries, ...skipsDuplicates, ...runsUnlocked, ...shortDedupe };
 const workInLeaseCallback = insertWorkInto("(lease) =>");
 const workInCallback = insertWorkInto("() =>");
+/** The sample runs in the background, but the scenarios need its result. */
+const awaitCatchUp = { edits: { "createCron()": "await createCron()", ".catch(console.error)": "" } };
 const workInAsyncBlock = insertWorkInto("async () => {");
 const dailySchedule = edit("* * * * * *", DAILY_CRON);
 const noNamespace = skipFault("a namespace is set", "The page says that it reads none.");
@@ -188,6 +190,7 @@ export const RECIPES: Readonly<Record<string, RecipeSpec>> = {
 
   "cron-fire": job((app) => app.fire(), workInAsyncBlock, skipsDuplicates),
   "cron-missed-after-ms": job(get),
+  "cron-catch-up": job(asScript, workInAsyncBlock, neverRetries, awaitCatchUp),
   "cron-cloudflare-is-first": job(fireCronTrigger, pollingJob),
   "cron-cloudflare-add-totals": job(fireCronTrigger, edit("0 3 * * *", DAILY_CRON)),
   "cron-node-nest": job((app) => new app.ReportService().sendReports(), workInAsyncBlock, skipsDuplicates),

@@ -1,0 +1,70 @@
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import type { CronRunOptions } from "../../packages/sdk/cron/index.ts";
+import { DAY_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
+import { cronClient, startRun, throwing } from "../cron/client-helpers.ts";
+import { avoidOccurrenceChange } from "../support/avoid-occurrence-change.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { loadRecipe } from "./fault-injection/load-recipe.ts";
+
+const DIGEST = { job: "digest", schedule: "0 2 * * *", timeZone: "Europe/Berlin" };
+const earlierDigest = () => ({ ...DIGEST, occurrence: new Date(Date.now() - 2 * DAY_MS) });
+
+const sample = await loadRecipe("cron-catch-up", {
+  runs: "once",
+  call: undefined,
+  edits: { "createCron()": "await createCron()", "// Send the emails here.": "send();" },
+});
+
+onEveryEngine("the cron guide's catch-up sample", (f) => {
+  let namespace: string;
+  const [send, logError] = [vi.fn(), vi.fn()];
+  const startApp = () => sample({ modules: {}, globals: { send, console: { error: logError } } });
+  const otherProcess = () => cronClient(f, { namespace });
+
+  async function crashDuring(options: CronRunOptions): Promise<void> {
+    const { cron, crash } = otherProcess();
+    await startRun(cron, { ...options, ttlMs: 2000 });
+    crash();
+  }
+
+  beforeEach(async () => {
+    namespace = f.name();
+    vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
+    vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
+    vi.stubEnv("HOLDFAST_NAMESPACE", namespace);
+    await avoidOccurrenceChange();
+  });
+  afterEach(() => {
+    vi.unstubAllEnvs();
+    vi.resetAllMocks();
+  });
+
+  it.each([
+    ["succeeded", () => otherProcess().cron.run(earlierDigest(), () => {})],
+    ["crashed and still holds its lease", () => crashDuring(earlierDigest())],
+  ])("runs a missed occurrence once if an earlier one %s", async (_, runEarlier) => {
+    await runEarlier();
+    await Promise.all([startApp(), startApp()]);
+    expect(send).toHaveBeenCalledOnce();
+  });
+
+  it.each([
+    ["succeeded", () => otherProcess().cron.run(DIGEST, () => {})],
+    ["failed", () => otherProcess().cron.run({ ...DIGEST, throwOnFailure: false }, throwing("bounced"))],
+    ["crashed", () => crashDuring(DIGEST)],
+  ])("doesn't repeat a run that %s", async (_, runLatest) => {
+    await runLatest();
+    await startApp();
+    expect(send).not.toHaveBeenCalled();
+    expect(logError).not.toHaveBeenCalled();
+  });
+
+  it("logs the error and leaves the job for a manual rerun if catching up fails", async () => {
+    send.mockImplementationOnce(throwing("bounced"));
+    await startApp();
+    await startApp();
+    expect(send).toHaveBeenCalledOnce();
+    expect(logError).toHaveBeenCalledExactlyOnceWith(new Error("bounced"));
+    expect(await otherProcess().cron.run(DIGEST, send)).toMatchObject({ outcome: "ran" });
+  });
+});
