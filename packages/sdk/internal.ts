@@ -34,7 +34,7 @@ export {
   UPSTASH_VARIABLES,
 } from "./core/store/env-vars.ts";
 export { networkFailure } from "./core/store/fetch-failure.ts";
-export { safeErrorMessage, withExplanation } from "./core/store/redact-secrets.ts";
+export { maskToken, safeErrorMessage, withExplanation } from "./core/store/redact-secrets.ts";
 export { withTimeLimit } from "./core/store/request-timeout.ts";
 export { KEY_LOCKING_UNSUPPORTED_ERROR } from "./core/store/script-runner.ts";
 export {

@@ -39,11 +39,14 @@ export function redact(errorLine: string, sentValues: readonly string[]): string
  */
 export const MIN_SECRET_LENGTH = 4;
 
+export function maskToken(text: string, token: string): string {
+  return token.length < MIN_SECRET_LENGTH ? text : text.replaceAll(token, "…");
+}
+
 /** Removes the token from errors in case a proxy echoes the request headers. */
 export function redactToken(outcomes: readonly SendOutcome[], token: string): readonly SendOutcome[] {
-  if (token.length < MIN_SECRET_LENGTH) return outcomes;
   return outcomes.map((outcome) =>
-    "error" in outcome ? { error: outcome.error.replaceAll(token, "…") } : outcome,
+    "error" in outcome ? { error: maskToken(outcome.error, token) } : outcome,
   );
 }
 
