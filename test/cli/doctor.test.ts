@@ -1,4 +1,6 @@
 import { readFileSync } from "node:fs";
+import { request as forward } from "node:http";
+import { text } from "node:stream/consumers";
 import { Redis } from "ioredis";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { withBilledCount } from "../../packages/cli/doctor/checks/lock-latency-and-cost.ts";
@@ -211,6 +213,26 @@ describe("holdfast doctor with a misconfigured or limited database", () => {
     expect(checks.connection?.cure).toMatch(
       /^Each lock needs two requests, which take \d+ ms from this machine.* region/,
     );
+    expect(report.ok).toBe(true);
+  });
+
+  it("warns about the subscriber count, not a proxy, if messages arrive but PUBLISH returns 0", async () => {
+    const gateway = await newGateway();
+    await using front = await serve(async (request, response) => {
+      const sent = await text(request).catch(() => "");
+      const headers = { authorization: `Bearer ${TOKEN}` };
+      forward(gateway.url + request.url, { method: request.method, headers })
+        .on("response", (reply) => reply.pipe(response.writeHead(Number(reply.statusCode), reply.headers)))
+        .on("error", () => response.destroy())
+        .end(sent.replace("return redis.call('PUBLISH'", "return 0 * redis.call('PUBLISH'"));
+    });
+    const { report, checks } = await examine({ rest: front.url });
+    expect(checks["wake-ups"]).toMatchObject({
+      severity: "warning",
+      found: expect.stringContaining("PUBLISH does not return the number of subscribers"),
+      cure: expect.stringContaining("jump the queue"),
+      data: { receiversCounted: false },
+    });
     expect(report.ok).toBe(true);
   });
 

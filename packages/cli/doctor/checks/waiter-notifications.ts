@@ -50,8 +50,8 @@ export const notificationsCheck: Check = {
         const deliveryDelay = new Promise<number>((resolve) => {
           onMessage = (message) => message === text && resolve(performance.now() - sentAt);
         });
-        hasSubscriberCount &&=
-          Number(unwrapReply(await evalScript(context, PUBLISH_SCRIPT, [], [channel, text]))) > 0;
+        const subscriberCount = unwrapReply(await evalScript(context, PUBLISH_SCRIPT, [], [channel, text]));
+        hasSubscriberCount &&= Number(subscriberCount) > 0;
         const timeoutSignal = abortAfter(DELIVERY_TIMEOUT_MS);
         deliveryDelaysMs.push(
           await Promise.race([
@@ -75,9 +75,11 @@ export const notificationsCheck: Check = {
     const findingText = `a waiter is notified ${delayMs.toFixed(1)} ms after the release was sent`;
     if (hasSubscriberCount) return successFinding(findingText, { delayMs, receiversCounted: true });
     return problemFinding(
-      "none",
+      "warning",
       `${findingText}; PUBLISH does not return the number of subscribers`,
-      "No action needed. At worst, releasing a lock sends five unnecessary messages.",
+      "Locks stay exclusive, and handoffs take about as long, but waiting uses more commands (about twice as many " +
+        "with 30 waiters). Live waiters appear dead after 5 seconds, so /v1/stuck doesn't report them. After a waiter " +
+        "dies, another can jump the queue. If that matters, use a database whose PUBLISH counts subscribers.",
       { delayMs, receiversCounted: false },
     );
   },
