@@ -3,6 +3,9 @@ import { raceTimeout, sleep, systemClock } from "../core/clock.ts";
 import { checkMs } from "../core/validate-arguments.ts";
 import { Problem } from "./problem-details.ts";
 
+/** The statuses that timeout middleware usually responds with. */
+export const TIMEOUT_STATUSES: readonly number[] = [408, 503, 504];
+
 /** @throws HoldfastError `invalid-argument`. */
 export function checkTimeout(timeoutMs: number | undefined): number | undefined {
   return timeoutMs === undefined ? undefined : checkMs("timeoutMs", timeoutMs, 1, DAY_MS);

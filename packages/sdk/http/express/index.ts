@@ -52,6 +52,7 @@ export function idempotent<Handler extends NodeHandler>(
       request,
       response,
       headers: response.getHeaders(),
+      needsExplicitHead: false,
       hasTimedOut: () => false,
       async callHandler(handlerResponse, forwardToNext) {
         await handler(request, handlerResponse, (error?: unknown) =>

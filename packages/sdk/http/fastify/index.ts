@@ -54,6 +54,7 @@ export function idempotent<Handler extends NodeHandler>(
       request: request.raw,
       response: reply.raw,
       headers: reply.getHeaders(),
+      needsExplicitHead: true,
       hasTimedOut: () => hasTimedOut(request),
       callHandler: (handlerReply) => {
         const result = handler.call(this, request, handlerReply);

@@ -10,7 +10,7 @@ import {
   type ResponseStorageRules,
   shouldReleaseKey,
 } from "../response-storage-rules.ts";
-import { waitForBufferTimeout } from "../response-timeouts.ts";
+import { TIMEOUT_STATUSES, waitForBufferTimeout } from "../response-timeouts.ts";
 import type { TrackedHandler } from "../run-handler-or-replay.ts";
 import { type ResponseToStore, readResponse } from "../stored-response.ts";
 import { trackAwaitedReply } from "./detect-stalled-fastify-handler.ts";
@@ -194,7 +194,6 @@ export function trackHandler<FrameworkResponse extends object>(
   return { result: handlerResult, release: responseRecording.release, verdict, responseDue, abandon() {} };
 }
 
-const TIMEOUT_STATUSES = [408, 503, 504];
 const NULL_BODY_STATUSES = [204, 205, 304];
 
 /** Statuses that Node allows but `Response` rejects become 500. */

@@ -1,0 +1,111 @@
+import type { OutgoingHttpHeaders, ServerResponse } from "node:http";
+import { Socket } from "node:net";
+import {
+  createScratchResponse,
+  overrideMembers,
+  redirectToScratchResponse,
+} from "./patch-response-object.ts";
+import {
+  bindOutputMethods,
+  type NodeResponseData,
+  type OutputMethods,
+  scheduleCallback,
+  sendResponse,
+} from "./send-response.ts";
+
+/**
+ * Responds to the client while the handler keeps running. The handler sees an unsent response and writes to it as
+ * usual. That output is only recorded, so a retry can replay it.
+ */
+export function sendInsteadOfHandler(
+  nodeResponse: ServerResponse,
+  outputMethods: OutputMethods,
+  responseData: NodeResponseData,
+): void {
+  const scratchResponse = createScratchResponse(nodeResponse);
+  for (const name of nodeResponse.getHeaderNames()) nodeResponse.removeHeader(name);
+  // Node would write an implicit head through the recorder, which would take it for the handler's.
+  sendResponse(nodeResponse, outputMethods, responseData, { needsExplicitHead: true });
+  const sentHead = { status: responseData.status, headers: nodeResponse.getHeaders() };
+  let isEndDelayed = !nodeResponse.writableEnded;
+
+  redirectToScratchResponse(nodeResponse, scratchResponse);
+  const { writeHead } = bindOutputMethods(nodeResponse);
+  const emit = nodeResponse.emit.bind(nodeResponse) as (...args: unknown[]) => boolean;
+  overrideMembers(nodeResponse, {
+    finished: false,
+    // If a session store delays our response's end, `compression` sees no headers and writes them again. That call
+    // must not be recorded as the start of the handler's response.
+    writeHead(...args: unknown[]) {
+      const isImplicitHead = args.length === 1 && args[0] === scratchResponse.statusCode;
+      return isEndDelayed && isImplicitHead ? nodeResponse : writeHead(...args);
+    },
+    // Loggers read the status on `finish` or `close`. Show them the status that was sent, not the handler's.
+    emit(event: string, ...args: unknown[]) {
+      if (event !== "finish" && event !== "close") return emit(event, ...args);
+      if (event === "finish") isEndDelayed = false;
+      const restore = overrideMembers(nodeResponse, { statusCode: sentHead.status });
+      const hadListeners = emit(event, ...args);
+      restore();
+      return hadListeners;
+    },
+  });
+  if (!(nodeResponse.req?.socket instanceof Socket))
+    showHeadToAdapter(nodeResponse, scratchResponse, sentHead);
+
+  outputMethods.writeHead = (...args) =>
+    Reflect.apply(scratchResponse.writeHead, scratchResponse, args) && nodeResponse;
+  outputMethods.write = (...args) => {
+    if (!scratchResponse.headersSent) scratchResponse.writeHead(scratchResponse.statusCode);
+    scheduleCallback(args);
+    return true;
+  };
+  outputMethods.end = (...args) => {
+    scratchResponse.end();
+    scheduleCallback(args);
+    return nodeResponse;
+  };
+}
+
+/**
+ * Lambda adapters such as serverless-http have no socket. They read the status and headers from the response object,
+ * in a promise callback after `finish`, so show the ones that were sent until those callbacks have run.
+ */
+function showHeadToAdapter(
+  nodeResponse: ServerResponse,
+  scratchResponse: ServerResponse,
+  sentHead: { readonly status: number; readonly headers: OutgoingHttpHeaders },
+): void {
+  const emit = nodeResponse.emit.bind(nodeResponse) as (...args: unknown[]) => boolean;
+  let isShown = false;
+  function showBriefly(): void {
+    isShown = true;
+    // A tick that's scheduled from a microtask runs after all other microtasks.
+    queueMicrotask(() => process.nextTick(() => (isShown = false)));
+  }
+
+  overrideMembers(nodeResponse, {
+    get statusCode() {
+      return isShown ? sentHead.status : scratchResponse.statusCode;
+    },
+    set statusCode(status) {
+      isShown = false;
+      scratchResponse.statusCode = status;
+    },
+    getHeaders: () => (isShown ? sentHead.headers : scratchResponse.getHeaders()),
+    emit(event: string, ...args: unknown[]) {
+      if (event === "finish") showBriefly();
+      return emit(event, ...args);
+    },
+  });
+  // If `finish` also wakes the handler, its response must be recorded with its own status and headers.
+  for (const [name, method] of Object.entries(bindOutputMethods(nodeResponse)))
+    overrideMembers(nodeResponse, {
+      [name](...args: unknown[]) {
+        isShown = false;
+        return method(...args);
+      },
+    });
+  // Without a socket, `finish` may already have fired.
+  showBriefly();
+}

@@ -1,0 +1,56 @@
+import compression from "compression";
+import express, { type RequestHandler } from "express";
+import session from "express-session";
+import serverless from "serverless-http";
+import { describe, expect, it } from "vitest";
+import { idempotent } from "../../../packages/sdk/http/express/index.ts";
+import { gate } from "../../support/event-order.ts";
+import { headersForAnn } from "../payment-app.ts";
+import { optionsWith } from "./express-and-fastify-helpers.ts";
+
+function createInvoker(middleware: RequestHandler[], handler: RequestHandler) {
+  const lambda = serverless(
+    express().post("/pay", ...middleware, idempotent(handler, optionsWith({ timeoutMs: 50 }))),
+  );
+  const headers = headersForAnn();
+  const requestContext = { http: { method: "POST", sourceIp: "127.0.0.1" } };
+  return () => lambda({ version: "2.0", rawPath: "/pay", headers, requestContext }, {});
+}
+
+describe.each<[string, RequestHandler[]]>([
+  ["no middleware", []],
+  [
+    "compression and express-session",
+    [compression(), session({ secret: "test", resave: false, saveUninitialized: true })],
+  ],
+])("idempotent() behind serverless-http, with %s", (_, middleware) => {
+  it("sends the 504 with its own headers after timeoutMs, and then replays the handler's response", async () => {
+    const timedOut = gate();
+    const invoke = createInvoker(middleware, async (_, response) => {
+      response.status(201).location("/payments/1");
+      await timedOut.opened;
+      response.send("paid");
+    });
+    const first = await invoke().finally(timedOut.open);
+    expect(first).toMatchObject({ statusCode: 504, headers: { "content-type": "application/problem+json" } });
+    expect(first).not.toHaveProperty("headers.location");
+    expect(await invoke()).toMatchObject({
+      statusCode: 201,
+      headers: { location: "/payments/1" },
+      body: "paid",
+    });
+  });
+
+  it("replays the handler's own status if it responds as the 504 finishes", async () => {
+    const finished = gate();
+    const notify: RequestHandler = (_request, response, next) => {
+      response.once("finish", finished.open);
+      next();
+    };
+    const invoke = createInvoker([...middleware, notify], (_, response) =>
+      finished.opened.then(() => response.send("paid")),
+    );
+    await invoke();
+    expect(await invoke()).toMatchObject({ statusCode: 200, body: "paid" });
+  });
+});

@@ -1,0 +1,106 @@
+import compression from "compression";
+import express, { type RequestHandler } from "express";
+import session from "express-session";
+import { fastify } from "fastify";
+import { describe, expect, it, onTestFinished } from "vitest";
+import { idempotent } from "../../../packages/sdk/http/express/index.ts";
+import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
+import { gate } from "../../support/event-order.ts";
+import { serve } from "../../support/http-server.ts";
+import { createCaller, optionsWith } from "./express-and-fastify-helpers.ts";
+
+// Tests earlier middleware that edits or delays the end of a response.
+
+const sessions = () => session({ secret: "test", resave: false, saveUninitialized: true });
+const TIMEOUT_OPTIONS = { timeoutMs: 50, remember: ({ ok }: Response) => ok };
+
+async function start(...handlers: RequestHandler[]) {
+  const app = express().use((_request, response, next) => {
+    response.set("access-control-allow-origin", "*");
+    next();
+  });
+  const { url, stop } = await serve(app.use(...handlers));
+  onTestFinished(stop);
+  return createCaller(url);
+}
+
+const maskCard: RequestHandler = (_request, response, next) => {
+  const end = response.end.bind(response);
+  response.end = (chunk?: unknown) => {
+    if (!chunk || response.headersSent) return end(chunk);
+    const masked = String(chunk).replace("4242", "*");
+    response.setHeader("content-length", Buffer.byteLength(masked));
+    return end(masked);
+  };
+  next();
+};
+
+describe.each<[string, () => RequestHandler[]]>([
+  ["no other packages", () => []],
+  ["compression, then express-session", () => [compression(), sessions()]],
+  ["compression of any size, then express-session", () => [compression({ threshold: 0 }), sessions()]],
+  ["express-session, then compression of any size", () => [sessions(), compression({ threshold: 0 })]],
+])("idempotent() in Express with %s", (_, createMiddleware) => {
+  it("replays a success that comes after timeoutMs", async () => {
+    const timedOut = gate();
+    const pay: RequestHandler = (_, response) =>
+      timedOut.opened.then(() => response.status(201).send("paid"));
+    const send = await start(...createMiddleware(), idempotent(pay, optionsWith(TIMEOUT_OPTIONS)));
+    expect([await send().finally(timedOut.open), await send()]).toEqual(["504 timeout", "201 paid replayed"]);
+  });
+
+  it("replays a late failure if the status was first set to 201, as in NestJS", async () => {
+    const timedOut = gate();
+    const guard = idempotent<RequestHandler>(
+      (_request, _response, next) => next(),
+      optionsWith({ timeoutMs: 50 }),
+    );
+    const send = await start(...createMiddleware(), guard, async (_, response) => {
+      response.status(201);
+      await timedOut.opened;
+      response.status(402).send("declined");
+    });
+    expect([await send().finally(timedOut.open), await send()]).toEqual([
+      "504 timeout",
+      "402 declined replayed",
+    ]);
+  });
+
+  it("replays a success that comes as the 504 closes, even if a logger changes the status", async () => {
+    const closed = gate();
+    const log: RequestHandler = (_request, response, next) => {
+      response.once("close", () => {
+        response.statusCode = 499;
+        closed.open();
+      });
+      next();
+    };
+    const pay: RequestHandler = (_, response) => closed.opened.then(() => response.send("paid"));
+    const send = await start(...createMiddleware(), log, idempotent(pay, optionsWith(TIMEOUT_OPTIONS)));
+    expect([await send(), await send()]).toEqual(["504 timeout", "200 paid replayed"]);
+  });
+
+  it("lets middleware edit a replay in end()", async () => {
+    const addCard: RequestHandler = (_, response) => response.send("card 4242");
+    const send = await start(...createMiddleware(), maskCard, idempotent(addCard, optionsWith({})));
+    expect([await send(), await send()]).toEqual(["200 card *", "200 card * replayed"]);
+  });
+});
+
+it("idempotent() in Fastify replays the body if a hook delays the end of the response", async () => {
+  await using app = fastify();
+  app.addHook("onRequest", async (_request, { raw }) => {
+    raw.setHeader("access-control-allow-origin", "*");
+    const end = raw.end.bind(raw);
+    raw.end = (chunk?: unknown) => {
+      setImmediate(() => end(chunk));
+      return raw;
+    };
+  });
+  app.post(
+    "/",
+    forFastify.idempotent(async () => "paid", optionsWith({})),
+  );
+  const send = createCaller(await app.listen({ port: 0, host: "127.0.0.1" }));
+  expect([await send(), await send()]).toEqual(["200 paid", "200 paid replayed"]);
+});
