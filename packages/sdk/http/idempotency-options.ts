@@ -87,8 +87,9 @@ export interface RequestHandlingOptions<
    */
   readonly ttlMs?: number;
   /**
-   * How long the client waits before getting a 504. The handler keeps running, and a retry gets its response.
-   * Cloudflare terminates the handler 30 seconds after the 504. Range: 1 to 86,400,000 ms. Default: unlimited.
+   * How long the client waits for the handler before getting a 504, excluding `waitMs`. The handler keeps running, and
+   * a retry gets its response. Cloudflare terminates the handler 30 seconds after the 504. Range: 1 to 86,400,000 ms.
+   * Default: unlimited.
    */
   readonly timeoutMs?: number;
   /**

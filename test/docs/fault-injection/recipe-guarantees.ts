@@ -214,6 +214,7 @@ export const RECIPES: Readonly<Record<string, RecipeSpec>> = {
   "durable-object-once-in-both": once((app, { id }) => app.onceInBoth(app.newOnce, app.oldOnce, id, work), twoNamespaces, threeDayDedupe, noNamespace),
   "first-warn-of-full-disk": once((app, { id }) => app.warnOfFullDisk(id), insertWorkBefore("emails++"), neverRetries, skipsDuplicates, shortDedupe),
   "idempotency-ordering": once(post, insertWorkBefore('console.log("ordering"'), neverRetries),
+  "idempotency-transaction": once(post, insertWorkBefore('db.exec("BEGIN")'), neverRetries),
   "idempotency-execution-context": once(callWorker, neverRetries),
   "idempotency-locals": once(callWithEvent("POST"), neverRetries),
   "idempotency-express": once(({ app }, caller) => caller.send(app, "/orders"), insertWorkBefore("response.status(201)"), neverRetries),
@@ -268,7 +269,7 @@ export const RECIPES: Readonly<Record<string, RecipeSpec>> = {
   "migrating-upstash-lock": serialized(asScript, insertWorkBefore("console.log"), noNamespace, skipsDuplicates, notRenewed),
 
   "service-hono-once-per-key": once(callHonoApp("/payments"), edit("(c) => {", "async (c) => {"), insertWorkBefore("return c.json"), neverRetries, timesOut),
-  "service-hono-slow-bank": once(callHonoApp("/payments"), edit("new Promise((resolve) => setTimeout(resolve, 2500))", "work()"), neverRetries, timesOut),
+  "service-hono-timeout": once(callHonoApp("/orders"), insertWorkBefore("return c.json"), neverRetries, timesOut),
   "service-hono-lock-route": serialized(callHonoApp("/invoices/42/pay"), edit("(c) => c.json", "async (c) => (await work()) ?? c.json"), timesOut),
   "service-hono-lock-service": serialized(requestViaService("default")),
 };
