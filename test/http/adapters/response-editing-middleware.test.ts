@@ -1,8 +1,10 @@
 import compression from "compression";
 import express, { type RequestHandler } from "express";
 import session from "express-session";
+import { logger } from "express-winston";
 import { fastify } from "fastify";
 import { describe, expect, it, onTestFinished } from "vitest";
+import { transports } from "winston";
 import { idempotent } from "../../../packages/sdk/http/express/index.ts";
 import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 import { gate } from "../../support/event-order.ts";
@@ -37,6 +39,7 @@ const maskCard: RequestHandler = (_request, response, next) => {
 
 describe.each<[string, () => RequestHandler[]]>([
   ["no other packages", () => []],
+  ["express-winston", () => [logger({ transports: [new transports.Console({ silent: true })] })]],
   ["compression, then express-session", () => [compression(), sessions()]],
   ["compression of any size, then express-session", () => [compression({ threshold: 0 }), sessions()]],
   ["express-session, then compression of any size", () => [sessions(), compression({ threshold: 0 })]],
@@ -85,6 +88,22 @@ describe.each<[string, () => RequestHandler[]]>([
     const send = await start(...createMiddleware(), maskCard, idempotent(addCard, optionsWith({})));
     expect([await send(), await send()]).toEqual(["200 card *", "200 card * replayed"]);
   });
+});
+
+it("idempotent() in Express ends a replayed 204 with the same chunk as the original", async () => {
+  const chunks: unknown[] = [];
+  const recordChunk: RequestHandler = (_request, response, next) => {
+    const end = response.end.bind(response);
+    response.end = (chunk?: unknown) => {
+      chunks.push(chunk);
+      return end(chunk);
+    };
+    next();
+  };
+  const remove: RequestHandler = (_, response) => response.sendStatus(204);
+  const send = await start(recordChunk, idempotent(remove, optionsWith({})));
+  expect([await send(), await send()]).toEqual(["204 ", "204  replayed"]);
+  expect(chunks).toEqual(["", ""]);
 });
 
 it("idempotent() in Fastify replays the body if a hook delays the end of the response", async () => {

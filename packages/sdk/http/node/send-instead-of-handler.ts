@@ -24,8 +24,7 @@ export function sendInsteadOfHandler(
 ): void {
   const scratchResponse = createScratchResponse(nodeResponse);
   for (const name of nodeResponse.getHeaderNames()) nodeResponse.removeHeader(name);
-  // Node would write an implicit head through the recorder, which would take it for the handler's.
-  sendResponse(nodeResponse, outputMethods, responseData, { needsExplicitHead: true });
+  sendUnrecorded(nodeResponse, outputMethods, responseData);
   const sentHead = { status: responseData.status, headers: nodeResponse.getHeaders() };
   let isEndDelayed = !nodeResponse.writableEnded;
 
@@ -68,7 +67,27 @@ export function sendInsteadOfHandler(
 }
 
 /**
- * Lambda adapters such as serverless-http have no socket. They read the status and headers from the response object,
+ * Keeps the recorder out of the way. Otherwise, express-winston would uninstall it by restoring `end`, and Fastify's
+ * `inject`, which Lambda adapters use, would interrupt it by calling `destroy`.
+ */
+function sendUnrecorded(
+  nodeResponse: ServerResponse,
+  outputMethods: OutputMethods,
+  responseData: NodeResponseData,
+): void {
+  const { write, end } = outputMethods;
+  const { destroy } = Object.getPrototypeOf(nodeResponse);
+  const restoreRecorder = overrideMembers(nodeResponse, { write, end, destroy });
+  try {
+    // Node would write an implicit head through the recorder, which would take it for the handler's.
+    sendResponse(nodeResponse, outputMethods, responseData, { needsExplicitHead: true });
+  } finally {
+    restoreRecorder();
+  }
+}
+
+/**
+ * Lambda adapters such as serverless-http use a mock socket. They read the status and headers from the response object,
  * in a promise callback after `finish`, so show the ones that were sent until those callbacks have run.
  */
 function showHeadToAdapter(
@@ -106,6 +125,6 @@ function showHeadToAdapter(
         return method(...args);
       },
     });
-  // Without a socket, `finish` may already have fired.
+  // With a mock socket, `finish` may already have fired.
   showBriefly();
 }

@@ -1,21 +1,24 @@
 import compression from "compression";
 import express, { type RequestHandler } from "express";
 import session from "express-session";
+import { fastify } from "fastify";
 import serverless from "serverless-http";
 import { describe, expect, it } from "vitest";
 import { idempotent } from "../../../packages/sdk/http/express/index.ts";
+import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 import { gate } from "../../support/event-order.ts";
 import { headersForAnn } from "../payment-app.ts";
 import { optionsWith } from "./express-and-fastify-helpers.ts";
 
-function createInvoker(middleware: RequestHandler[], handler: RequestHandler) {
-  const lambda = serverless(
-    express().post("/pay", ...middleware, idempotent(handler, optionsWith({ timeoutMs: 50 }))),
-  );
+function createInvoker(app: object) {
+  const lambda = serverless(app);
   const headers = headersForAnn();
   const requestContext = { http: { method: "POST", sourceIp: "127.0.0.1" } };
-  return () => lambda({ version: "2.0", rawPath: "/pay", headers, requestContext }, {});
+  return () => lambda({ version: "2.0", rawPath: "/pay", headers, body: "{}", requestContext }, {});
 }
+
+const createExpressInvoker = (middleware: RequestHandler[], handler: RequestHandler) =>
+  createInvoker(express().post("/pay", ...middleware, idempotent(handler, optionsWith({ timeoutMs: 50 }))));
 
 describe.each<[string, RequestHandler[]]>([
   ["no middleware", []],
@@ -23,10 +26,10 @@ describe.each<[string, RequestHandler[]]>([
     "compression and express-session",
     [compression(), session({ secret: "test", resave: false, saveUninitialized: true })],
   ],
-])("idempotent() behind serverless-http, with %s", (_, middleware) => {
+])("Express behind serverless-http, with %s", (_, middleware) => {
   it("sends the 504 with its own headers after timeoutMs, and then replays the handler's response", async () => {
     const timedOut = gate();
-    const invoke = createInvoker(middleware, async (_, response) => {
+    const invoke = createExpressInvoker(middleware, async (_, response) => {
       response.status(201).location("/payments/1");
       await timedOut.opened;
       response.send("paid");
@@ -47,10 +50,18 @@ describe.each<[string, RequestHandler[]]>([
       response.once("finish", finished.open);
       next();
     };
-    const invoke = createInvoker([...middleware, notify], (_, response) =>
+    const invoke = createExpressInvoker([...middleware, notify], (_, response) =>
       finished.opened.then(() => response.send("paid")),
     );
     await invoke();
     expect(await invoke()).toMatchObject({ statusCode: 200, body: "paid" });
   });
+});
+
+it("Fastify behind serverless-http replays a response that comes after timeoutMs", async () => {
+  const timedOut = gate();
+  const pay = forFastify.idempotent(() => timedOut.opened.then(() => "paid"), optionsWith({ timeoutMs: 50 }));
+  const invoke = createInvoker(fastify().post("/pay", pay));
+  expect(await invoke().finally(timedOut.open)).toMatchObject({ statusCode: 504 });
+  expect(await invoke()).toMatchObject({ statusCode: 200, body: "paid" });
 });
