@@ -14,6 +14,7 @@ import { validator } from "hono/validator";
 import { describe, expect, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
+import { gate } from "../support/event-order.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { headersForAnn } from "./payment-app.ts";
 
@@ -143,6 +144,11 @@ onEveryEngine("Hono middleware after idempotency()", (fixture) => {
 
   it.each<[string, (middleware: MiddlewareHandler) => MiddlewareHandler[], Action]>([
     ["in the same every()", (middleware) => [every(guard({ timeoutMs }), middleware)], saveSlowly],
+    [
+      "after cleanup in the same every()",
+      (middleware) => [every(guard({ timeoutMs }), lock(), middleware, afterNext(outlastTimeout))],
+      save,
+    ],
     ["in its own every()", (middleware) => [guard({ timeoutMs }), every(middleware)], saveSlowly],
     ["before timeout()", (middleware) => [guard(), middleware, timeout(timeoutMs)], saveSlowly],
     [
@@ -161,12 +167,36 @@ onEveryEngine("Hono middleware after idempotency()", (fixture) => {
     expect(await retry(layout(afterNext()), handler)).toBe(REPLAYED);
   });
 
-  it("withholds the response if it reports a failed commit through c.error and c.res", async () => {
-    const failToCommit = afterNext((c) => {
-      c.error = new Error("The commit failed.");
-      c.res = c.text("not saved", 500);
+  it.each([500, 503, 504] as const)(
+    "withholds the response if it reports a %i through c.error and c.res",
+    async (status) => {
+      const failToCommit = afterNext((c) => {
+        c.error = new HTTPException(status);
+        c.res = c.text("not saved", status);
+      });
+      expect(await retry([guard(), failToCommit], save)).toBe(WITHHELD);
+    },
+  );
+
+  it("withholds the response if it reads c.error in the first task after the timeout", async () => {
+    const timedOut = gate();
+    const limit = timeout(timeoutMs, () => {
+      setTimeout(timedOut.open);
+      return new HTTPException(504);
     });
-    expect(await retry([guard(), failToCommit], save)).toBe(WITHHELD);
+    expect(await retry([guard(), limit, afterNext(() => timedOut.opened, readError)], save)).toBe(WITHHELD);
+  });
+
+  it("keeps the replay of a 204 if the timeout fires during cleanup before lockRoute()", async () => {
+    const middleware = [guard({ timeoutMs }), afterNext(outlastTimeout), lock()];
+    expect(await retry(middleware, (c) => c.body(null, 204))).toBe("204 ");
+  });
+
+  it("replays an error that the handler throws after a timeout inside every(), unless it was used", async () => {
+    const decline = () =>
+      outlastTimeout().then(() => Promise.reject(new HTTPException(402, { message: "declined" })));
+    expect(await retry([every(guard({ timeoutMs }), lock())], decline)).toBe("402 declined");
+    expect(await retry([every(guard({ timeoutMs }), afterNext(readStatus))], decline)).toBe(WITHHELD);
   });
 
   it("keeps the replay with a logger between lockRoute() and idempotency()", async () => {

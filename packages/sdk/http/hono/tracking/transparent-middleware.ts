@@ -6,7 +6,7 @@ export interface Middleware {
   readonly __COMPOSED_HANDLER?: Middleware;
 }
 
-/** Hono's middleware can only be recognized by name. A minified name only costs the replay. */
+/** Hono's middleware can only be recognized by name, so minified ones are missed, and an app's namesakes match. */
 const HONO_MIDDLEWARE_NAMES = [
   ...["appendTrailingSlash", "bodyLimit", "cache", "compress", "cors", "etag", "logger", "methodNotAllowed"],
   ...["poweredBy", "prettyJSON", "secureHeaders", "timeout", "timing", "trimTrailingSlash"],
