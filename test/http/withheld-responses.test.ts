@@ -175,6 +175,7 @@ onEveryEngine("Hono middleware after idempotency()", (fixture) => {
         c.res = c.text("not saved", status);
       });
       expect(await retry([guard(), failToCommit], save)).toBe(WITHHELD);
+      expect(await retry([guard(), failToCommit], save, true)).toBeOneOf([WITHHELD, `${status} not saved`]);
     },
   );
 
