@@ -14,6 +14,7 @@ import { createCaller, optionsWith } from "./express-and-fastify-helpers.ts";
 // Tests earlier middleware that edits or delays the end of a response.
 
 const sessions = () => session({ secret: "test", resave: false, saveUninitialized: true });
+const winston = () => logger({ transports: [new transports.Console({ silent: true })] });
 const TIMEOUT_OPTIONS = { timeoutMs: 50, remember: ({ ok }: Response) => ok };
 
 async function start(...handlers: RequestHandler[]) {
@@ -39,7 +40,8 @@ const maskCard: RequestHandler = (_request, response, next) => {
 
 describe.each<[string, () => RequestHandler[]]>([
   ["no other packages", () => []],
-  ["express-winston", () => [logger({ transports: [new transports.Console({ silent: true })] })]],
+  ["express-winston", () => [winston()]],
+  ["express-winston, compression, then express-session", () => [winston(), compression(), sessions()]],
   ["compression, then express-session", () => [compression(), sessions()]],
   ["compression of any size, then express-session", () => [compression({ threshold: 0 }), sessions()]],
   ["express-session, then compression of any size", () => [sessions(), compression({ threshold: 0 })]],

@@ -24,33 +24,38 @@ export function sendInsteadOfHandler(
 ): void {
   const scratchResponse = createScratchResponse(nodeResponse);
   for (const name of nodeResponse.getHeaderNames()) nodeResponse.removeHeader(name);
-  sendUnrecorded(nodeResponse, outputMethods, responseData);
+  const reinstallRecorder = saveRecorder(nodeResponse);
+  const hasMockSocket = !(nodeResponse.req?.socket instanceof Socket);
+  // Fastify's `inject`, which Lambda adapters use, calls these from `end`. They'd be recorded as the handler's calls.
+  if (hasMockSocket)
+    Object.assign(nodeResponse, {
+      write: outputMethods.write,
+      destroy: Object.getPrototypeOf(nodeResponse).destroy,
+    });
+  try {
+    // Node would write an implicit head through the recorder, which would take it for the handler's.
+    sendResponse(nodeResponse, outputMethods, responseData, { needsExplicitHead: true });
+  } finally {
+    reinstallRecorder();
+  }
   const sentHead = { status: responseData.status, headers: nodeResponse.getHeaders() };
-  let isEndDelayed = !nodeResponse.writableEnded;
+  const isEndDelayed = !nodeResponse.writableEnded;
 
   redirectToScratchResponse(nodeResponse, scratchResponse);
-  const { writeHead } = bindOutputMethods(nodeResponse);
   const emit = nodeResponse.emit.bind(nodeResponse) as (...args: unknown[]) => boolean;
   overrideMembers(nodeResponse, {
     finished: false,
-    // If a session store delays our response's end, `compression` sees no headers and writes them again. That call
-    // must not be recorded as the start of the handler's response.
-    writeHead(...args: unknown[]) {
-      const isImplicitHead = args.length === 1 && args[0] === scratchResponse.statusCode;
-      return isEndDelayed && isImplicitHead ? nodeResponse : writeHead(...args);
-    },
     // Loggers read the status on `finish` or `close`. Show them the status that was sent, not the handler's.
     emit(event: string, ...args: unknown[]) {
       if (event !== "finish" && event !== "close") return emit(event, ...args);
-      if (event === "finish") isEndDelayed = false;
       const restore = overrideMembers(nodeResponse, { statusCode: sentHead.status });
       const hadListeners = emit(event, ...args);
       restore();
       return hadListeners;
     },
   });
-  if (!(nodeResponse.req?.socket instanceof Socket))
-    showHeadToAdapter(nodeResponse, scratchResponse, sentHead);
+  if (hasMockSocket) showHeadToAdapter(nodeResponse, scratchResponse, sentHead);
+  if (isEndDelayed) protectRecorderUntilEnd(nodeResponse, scratchResponse);
 
   outputMethods.writeHead = (...args) =>
     Reflect.apply(scratchResponse.writeHead, scratchResponse, args) && nodeResponse;
@@ -66,24 +71,29 @@ export function sendInsteadOfHandler(
   };
 }
 
-/**
- * Keeps the recorder out of the way. Otherwise, express-winston would uninstall it by restoring `end`, and Fastify's
- * `inject`, which Lambda adapters use, would interrupt it by calling `destroy`.
- */
-function sendUnrecorded(
-  nodeResponse: ServerResponse,
-  outputMethods: OutputMethods,
-  responseData: NodeResponseData,
-): void {
-  const { write, end } = outputMethods;
-  const { destroy } = Object.getPrototypeOf(nodeResponse);
-  const restoreRecorder = overrideMembers(nodeResponse, { write, end, destroy });
-  try {
-    // Node would write an implicit head through the recorder, which would take it for the handler's.
-    sendResponse(nodeResponse, outputMethods, responseData, { needsExplicitHead: true });
-  } finally {
-    restoreRecorder();
-  }
+/** Middleware such as express-winston restores the original methods in `end`. Returns a function that undoes that. */
+function saveRecorder(nodeResponse: ServerResponse): () => void {
+  const { write, end, destroy } = nodeResponse;
+  return () => void Object.assign(nodeResponse, { write, end, destroy });
+}
+
+/** If a session store delays our response's end, earlier middleware runs while the handler is using the response. */
+function protectRecorderUntilEnd(nodeResponse: ServerResponse, scratchResponse: ServerResponse): void {
+  const reinstallRecorder = saveRecorder(nodeResponse);
+  const { writeHead } = bindOutputMethods(nodeResponse);
+  let hasEnded = false;
+  overrideMembers(nodeResponse, {
+    // `compression` sees no headers and writes them again, which isn't the start of the handler's response.
+    writeHead(...args: unknown[]) {
+      const isImplicitHead = args.length === 1 && args[0] === scratchResponse.statusCode;
+      return isImplicitHead && !hasEnded ? nodeResponse : writeHead(...args);
+    },
+  });
+  // Unlike `finish`, this fires during Node's `end`, even if the client has disconnected.
+  nodeResponse.once("prefinish", () => {
+    hasEnded = true;
+    reinstallRecorder();
+  });
 }
 
 /**
