@@ -92,6 +92,32 @@ describe.each<[string, () => RequestHandler[]]>([
   });
 });
 
+it("idempotent() in Express replays a late success if the client disconnected before timeoutMs", async () => {
+  const [client, timedOut] = [new AbortController(), gate()];
+  const watchEnd: RequestHandler = (_request, response, next) => {
+    const end = response.end.bind(response);
+    response.end = (chunk?: unknown) => {
+      timedOut.open();
+      return end(chunk);
+    };
+    next();
+  };
+  const pay: RequestHandler = async (_, response) => {
+    client.abort();
+    await timedOut.opened;
+    response.status(201).send("paid");
+  };
+  const send = await start(
+    watchEnd,
+    winston(),
+    compression(),
+    sessions(),
+    idempotent(pay, optionsWith(TIMEOUT_OPTIONS)),
+  );
+  await expect(send({ signal: client.signal })).rejects.toMatchObject({ name: "AbortError" });
+  expect(await send()).toBe("201 paid replayed");
+});
+
 it("idempotent() in Express ends a replayed 204 with the same chunk as the original", async () => {
   const chunks: unknown[] = [];
   const recordChunk: RequestHandler = (_request, response, next) => {

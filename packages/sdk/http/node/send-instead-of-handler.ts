@@ -88,11 +88,14 @@ function protectRecorderUntilEnd(nodeResponse: ServerResponse, scratchResponse: 
       const isImplicitHead = args.length === 1 && args[0] === scratchResponse.statusCode;
       return isImplicitHead && !hasEnded ? nodeResponse : writeHead(...args);
     },
-  });
-  // Unlike `finish`, this fires during Node's `end`, even if the client has disconnected.
-  nodeResponse.once("prefinish", () => {
-    hasEnded = true;
-    reinstallRecorder();
+    get finished() {
+      return hasEnded;
+    },
+    // Node's `end` sets this. No event would do, because none fires if the client has disconnected.
+    set finished(isFinished) {
+      hasEnded = isFinished;
+      reinstallRecorder();
+    },
   });
 }
 
