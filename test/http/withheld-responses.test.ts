@@ -182,7 +182,8 @@ onEveryEngine("Hono middleware after idempotency()", (fixture) => {
   it("withholds the response if it reads c.error in the first task after the timeout", async () => {
     const timedOut = gate();
     const limit = timeout(timeoutMs, () => {
-      setTimeout(timedOut.open);
+      // Runs after all microtasks, but before any timer.
+      queueMicrotask(() => process.nextTick(timedOut.open));
       return new HTTPException(504);
     });
     expect(await retry([guard(), limit, afterNext(() => timedOut.opened, readError)], save)).toBe(WITHHELD);
