@@ -23,7 +23,9 @@ onEveryEngine("the cron guide's catch-up sample", (f) => {
 
   async function crashDuring(options: CronRunOptions): Promise<void> {
     const { cron, crash } = otherProcess();
-    await startRun(cron, { ...options, ttlMs: 2000 });
+    const { outcome } = await startRun(cron, { ...options, ttlMs: 2000 });
+    // The crashed run rejects once its lease expires.
+    outcome.catch(() => {});
     crash();
   }
 
