@@ -1,6 +1,7 @@
 import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { createServer } from "node:net";
+import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
@@ -51,10 +52,12 @@ describe("npm start in a fresh clone", { timeout: LIMIT_MS, skip }, () => {
     const [acquire = "", inspect = "", again = ""] = curls;
     expect(curls).toHaveLength(3);
     expect(snippet.split("\n")).toHaveLength(12);
-    const atStandardPorts = output
+    const standardOutput = output
+      // Without a system Redis, the clone finds this checkout's. A user's own is printed as a relative path.
+      .replace(fileURLToPath(new URL("../../node_modules/.bin", import.meta.url)), "node_modules/.bin")
       .replaceAll(`${run.gatewayPort}`, "8079")
       .replaceAll(`${run.workerPort}`, "8787");
-    expect(atStandardPorts.split("\n").filter((line) => line.length > 80)).toEqual([]);
+    expect(standardOutput.split("\n").filter((line) => line.length > 80)).toEqual([]);
 
     const { lease } = JSON.parse(await paste(acquire));
     expect(lease).toMatchObject({ name: "demo", ttlMs: 60_000 });
