@@ -111,7 +111,8 @@ console.log(statuses.join(" ") + ", runs: " + runs);
 export const serveProgram = `
 const { spawn } = require("node:child_process");
 const service = spawn("node_modules/.bin/holdfast", ["serve", "--port", "0"], {
-  env: { PATH: process.env.PATH },
+  // Without a system Redis, the service downloads Valkey with npm, so remove only the database settings.
+  env: Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(UPSTASH|HOLDFAST|KV)_/.test(name))),
   stdio: ["ignore", "inherit", "pipe"],
 });
 let said = "";
