@@ -1,5 +1,6 @@
 import { isResponse } from "../../runs/results/classify-response.ts";
 import { cloneAndRetain } from "../../runs/results/clone-request-or-response.ts";
+import { wasDecodedByFetch } from "../../runs/results/read-response.ts";
 import { asRedirectOr404 } from "../../runs/results/thrown-redirect-or-404.ts";
 import { drainBody, isStreamingResponse } from "../body-streams.ts";
 import {
@@ -54,8 +55,9 @@ export function trackHandler(
 
 function copyUnlessStream(response: Response): Response {
   const headers = new Headers(response.headers);
-  // On a `fetch` response, these describe the upstream transfer, which `fetch` already decoded.
-  if (response.url !== "") for (const name of ["transfer-encoding", "content-encoding"]) headers.delete(name);
+  // On a `fetch` response, this describes the upstream transfer.
+  if (response.url !== "") headers.delete("transfer-encoding");
+  if (wasDecodedByFetch(response)) headers.delete("content-encoding");
   if (isStreamingResponse({ headers })) return response;
   return new Response(cloneAndRetain(response).body, { status: response.status, headers });
 }
