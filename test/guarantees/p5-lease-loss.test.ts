@@ -124,6 +124,11 @@ onEveryEngine("P5 reporting a lost lease", (fixture) => {
       { reason: expect.any(LockLostError) },
     ],
     ["rejects with the callback's own unrelated error", () => Promise.reject(own), { reason: own }],
+    [
+      "rejects with the callback's own error, even if its message quotes the loss",
+      (loss) => Promise.reject(new Error(String(loss), { cause: "payment" })),
+      { reason: { cause: "payment" } },
+    ],
   ])("P5 after the lease is lost, request() %s", async (_, work, outcome) => {
     const clock = manualClock();
     const { locks, events, network } = await fixture.warmClient({ clock });

@@ -1,3 +1,4 @@
+import { restoreAbortReason } from "../../core/errors.ts";
 import type { NotInferred } from "../../runs/no-infer.ts";
 import { fixEncodingHeaders } from "../fix-encoding-headers.ts";
 import type { IdempotentOptions } from "../idempotency-options.ts";
@@ -60,6 +61,7 @@ export function idempotent<
     const request = getRequestArgument(args);
     const callHandler = async () => (await handler.apply(this, args)) as Response;
     let handlerResponse: Promise<Response> | undefined;
+    let runSignal: AbortSignal | undefined;
 
     const guardResult = await guard({
       request,
@@ -69,6 +71,7 @@ export function idempotent<
       argsWithCopy: async (maxBytes) => withRequest(args, await copyRequest(request, maxBytes)),
       start(run, rules, keyClaim) {
         setRequestRun(request, run);
+        runSignal = run.signal;
         handlerResponse = callHandler();
         return trackHandler(handlerResponse, rules, run.signal, (result) => {
           const innerRequestKind = classifyInnerRequest(result, guard, request);
@@ -83,8 +86,9 @@ export function idempotent<
     if (guardResult === "unguarded") return callHandler();
     const response =
       guardResult === "answered"
-        ? (handlerResponse ?? callHandler()).then((resolvedResponse) =>
-            fixEncodingHeaders(resolvedResponse, request.signal),
+        ? (handlerResponse ?? callHandler()).then(
+            (resolvedResponse) => fixEncodingHeaders(resolvedResponse, request.signal),
+            (error: unknown) => Promise.reject(runSignal ? restoreAbortReason(error, runSignal) : error),
           )
         : Promise.resolve(guardResult);
     const recordOrigin = (result: unknown) => recordResponseOrigin(result, guard, request);
