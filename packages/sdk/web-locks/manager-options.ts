@@ -1,4 +1,5 @@
 import type { AcquireOptions, Locks, TryAcquireOptions } from "../core/index.ts";
+import { WILL_RELEASE_KEY } from "../core/lease/acquire-options.ts";
 import { toHex } from "../core/sha-hashes.ts";
 
 /** The {@link Locks} methods that a lock manager needs. */
@@ -62,7 +63,8 @@ export function checkManagerOptions(
   if (clientId !== undefined && !isClientId(clientId))
     throw new RangeError(`clientId must be a string of 1 to ${MAX_CLIENT_ID_LENGTH} UTF-16 code units.`);
   if (maxHoldMs < (options.ttlMs ?? 0)) throw new RangeError("maxHoldMs must be at least ttlMs.");
-  const tryOptions: TryAcquireOptions = {
+  const tryOptions = {
+    [WILL_RELEASE_KEY]: true,
     renew: { maxHoldMs },
     metadata: {
       // Generated lazily, because Workers don't allow random numbers before the first request.

@@ -1,7 +1,7 @@
 import { elapsedMs, instant, sleep, systemClock } from "../clock.ts";
 import { type HoldfastError, hasCode, invalid } from "../errors.ts";
 import {
-  type OptionsWithRetryWindow,
+  type InternalAcquireOptions,
   RETRY_WINDOW_KEY,
   type RequestOptions,
   type RetryWindow,
@@ -136,7 +136,7 @@ async function requestLockUnlessDown<T>(
       onBusy: () => (hasStoreResponded = true),
       ...retryOverrides,
     };
-    const timeLimitedOptions: OptionsWithRetryWindow = { ...options, [RETRY_WINDOW_KEY]: retryWindow };
+    const timeLimitedOptions: InternalAcquireOptions = { ...options, [RETRY_WINDOW_KEY]: retryWindow };
     try {
       const result = await locks.request(name, timeLimitedOptions, (lease) => {
         hasStoreResponded = true;
