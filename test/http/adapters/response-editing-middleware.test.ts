@@ -85,6 +85,22 @@ describe.each<[string, () => RequestHandler[]]>([
     expect([await send(), await send()]).toEqual(["504 timeout", "200 paid replayed"]);
   });
 
+  it("shows an access logger the 504 while the handler is still running", async () => {
+    const [logged, lines] = [gate(), [] as unknown[]];
+    // Reads the status as morgan does.
+    const log: RequestHandler = (_request, response, next) => {
+      response.once("finish", () => {
+        lines.push(response.headersSent ? response.statusCode : "-");
+        logged.open();
+      });
+      next();
+    };
+    const pay: RequestHandler = (_, response) => logged.opened.then(() => response.send("paid"));
+    const send = await start(log, ...createMiddleware(), idempotent(pay, optionsWith(TIMEOUT_OPTIONS)));
+    expect([await send(), await send()]).toEqual(["504 timeout", "200 paid replayed"]);
+    expect(lines[0]).toBe(504);
+  });
+
   it("lets middleware edit a replay in end()", async () => {
     const addCard: RequestHandler = (_, response) => response.send("card 4242");
     const send = await start(...createMiddleware(), maskCard, idempotent(addCard, optionsWith({})));
@@ -116,6 +132,26 @@ it("idempotent() in Express replays a late success if the client disconnected be
   );
   await expect(send({ signal: client.signal })).rejects.toMatchObject({ name: "AbortError" });
   expect(await send()).toBe("201 paid replayed");
+});
+
+it("idempotent() in Express sends the 504 and replays a late 402 if middleware restores end() and calls it later", async () => {
+  const timedOut = gate();
+  const delayEnd: RequestHandler = (_request, response, next) => {
+    const { end } = response;
+    response.end = (chunk?: unknown) => {
+      response.end = end;
+      setImmediate(() => response.end(chunk));
+      return response;
+    };
+    next();
+  };
+  const pay: RequestHandler = (_, response) =>
+    timedOut.opened.then(() => response.status(402).send("declined"));
+  const send = await start(delayEnd, idempotent(pay, optionsWith({ timeoutMs: 50 })));
+  expect([await send().finally(timedOut.open), await send()]).toEqual([
+    "504 timeout",
+    "402 declined replayed",
+  ]);
 });
 
 it("idempotent() in Express ends a replayed 204 with the same chunk as the original", async () => {
