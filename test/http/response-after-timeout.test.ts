@@ -54,6 +54,8 @@ onEveryEngine("Hono middleware when the handler responds after a timeout", (fixt
   describe.each(PLACES)("with the route in %s", (place) => {
     it.each<[string, (c: Context) => Response | Promise<Response>]>([
       ["c.json()", (c) => c.json("paid", 201)],
+      // Hono's types reject this, but JavaScript apps do it.
+      ["c.json() with a 204", (c) => c.json(undefined, 204 as 200)],
       ["c.body() without a content type", (c) => c.body(new TextEncoder().encode("paid"), 201)],
       ["c.html() with a promise", (c) => c.html(Promise.resolve("paid"))],
       ["c.header() and c.body()", withHeaders],
@@ -162,6 +164,24 @@ onEveryEngine("Hono middleware when the handler responds after a timeout", (fixt
       expect((await app.request("/pay", request)).headers.get("location")).toBe(location);
     },
   );
+
+  it("replays the late response if a later middleware throws a TimeoutError that onError turns into a 504", async () => {
+    const [begun, timedOut] = [gate(), gate()];
+    const timeUp = () =>
+      begun.opened.then(() => Promise.reject(new DOMException("Too slow", "TimeoutError")));
+    const limit: MiddlewareHandler = (_, next) => Promise.race([next(), timeUp()]);
+    const app = new Hono().onError((error, c) => c.text("sorry", error.name === "TimeoutError" ? 504 : 500));
+    app.post("/pay", idempotency({ store: store(), waitMs: 10_000 }), limit, async (c) => {
+      begun.open();
+      await timedOut.opened;
+      return c.json("paid", 201);
+    });
+    const request = { method: "POST", headers: headersForAnn() };
+    expect((await app.request("/pay", request)).status).toBe(504);
+    timedOut.open();
+    const retried = await app.request("/pay", request);
+    expect([retried.status, await retried.json()]).toEqual([201, "paid"]);
+  });
 
   it.each([
     ["streamText", streamText],
