@@ -24,7 +24,7 @@ export function buildWorkerFiles(folder: string): Map<string, string> {
   const nameSetting = `"name": "${workerName(folder)}"`;
   const files = new Map([
     ["wrangler.jsonc", readTemplate("wrangler.jsonc").replace(/"name": "[^"]*"/, nameSetting)],
-    ...["src/index.ts", "dev.mjs", ".dev.vars.example"].map((path) => [path, readTemplate(path)] as const),
+    ...["src/index.ts", "dev.mjs"].map((path) => [path, readTemplate(path)] as const),
   ]);
 
   const conflicts = [
@@ -47,6 +47,8 @@ export function buildWorkerFiles(folder: string): Map<string, string> {
     ".gitignore",
     appendMissingLines(readProjectFile(".gitignore") ?? "", readTemplate(".gitignore", "__dot__gitignore")),
   );
+  // An existing example isn't a conflict, because nothing loads it and its comments differ between releases.
+  files.set(".dev.vars.example", readProjectFile(".dev.vars.example") ?? readTemplate(".dev.vars.example"));
   files.set(".dev.vars", readProjectFile(".dev.vars") ?? createDevVars());
   return new Map([...files].filter(([path, text]) => readProjectFile(path) !== text));
 }

@@ -76,6 +76,13 @@ it("holdfast init generates a unique API key per project, and changes nothing on
   expect(folders.map((folder) => buildWorkerFiles(folder).size)).toEqual([0, 0]);
 });
 
+it("holdfast init reports no conflict and changes nothing if .dev.vars.example is from an earlier release", () => {
+  const folder = folderWith([["package.json", INSTALLED]]);
+  write(folder, buildWorkerFiles(folder));
+  write(folder, [[".dev.vars.example", "# Use secrets.env for the first deployment.\nHOLDFAST_API_KEY=\n"]]);
+  expect(buildWorkerFiles(folder).size).toBe(0);
+});
+
 it("npm run dev tells the user to copy .dev.vars.example if .dev.vars is missing", () => {
   const run = spawnSync(process.execPath, [resolve("apps/worker/dev.mjs")], { cwd: folderWith([]) });
   expect([run.status, String(run.stderr)]).toEqual([1, expect.stringContaining("Copy .dev.vars.example")]);

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import type { Command } from "commander";
 import { EXIT, Failure } from "../failures-and-exit-codes.ts";
@@ -11,13 +11,25 @@ Run this command in a directory where the holdfast package is installed. It adds
 .gitignore, and doesn't overwrite existing files.
 `;
 
+/**
+ * Must be JSON, because wrangler lets the shell's variables override those in a dotenv file. The name matches
+ * `.dev.vars*`, so Git also ignores it in projects from earlier releases.
+ */
+const SECRETS_FILE = ".dev.vars.production.json";
+/** Wrangler skips null values, so deploying an unfilled file can't replace a live secret. */
+const UNFILLED_SECRETS = {
+  UPSTASH_REDIS_REST_URL: null,
+  UPSTASH_REDIS_REST_TOKEN: null,
+  HOLDFAST_API_KEY: null,
+};
+
 const NEXT_STEPS = `
 Try it with a local database (Wrangler requires Node 22 or newer):
   npm run dev              then open http://localhost:8787 and sign in with the HOLDFAST_API_KEY from .dev.vars
 
-Deploy it:
-  cp .dev.vars.example secrets.env     then fill in your database credentials and a new API key
-  npx wrangler deploy --secrets-file secrets.env`;
+To deploy it, replace each null in ${SECRETS_FILE} with a value in double quotes:
+  node -p "crypto.randomUUID()"     prints a new key for HOLDFAST_API_KEY
+  npx wrangler deploy --secrets-file ${SECRETS_FILE}`;
 
 export function initCommand(parent: Command): void {
   parent
@@ -26,9 +38,12 @@ export function initCommand(parent: Command): void {
     .option("--no-install", "skip installing wrangler and the Worker's dependencies")
     .addHelpText("after", HELP_TEXT)
     .action(({ install }: { install: boolean }) => {
-      for (const [path, text] of buildWorkerFiles(process.cwd())) {
+      const files = buildWorkerFiles(process.cwd());
+      if (!existsSync(SECRETS_FILE))
+        files.set(SECRETS_FILE, `${JSON.stringify(UNFILLED_SECRETS, undefined, 2)}\n`);
+      for (const [path, text] of files) {
         mkdirSync(dirname(path), { recursive: true });
-        writeFileSync(path, text, path === ".dev.vars" ? { mode: 0o600 } : {});
+        writeFileSync(path, text, [".dev.vars", SECRETS_FILE].includes(path) ? { mode: 0o600 } : {});
         print(`wrote ${path}`);
       }
       if (install) installDependencies();

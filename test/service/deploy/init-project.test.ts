@@ -1,9 +1,9 @@
-import { execFile } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { execFile, execFileSync } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, matchesGlob } from "node:path";
 import { promisify } from "node:util";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, expect, it, onTestFinished } from "vitest";
 import { buildWorkerFiles } from "../../../packages/cli/scaffold-worker-project.ts";
 import { installPackage } from "../../support/install-package.ts";
 import { ROOT } from "../../tooling/start-run.ts";
@@ -13,15 +13,44 @@ import { ROOT } from "../../tooling/start-run.ts";
 const WORKER = join(ROOT, "apps/worker");
 const manifestOf = (folder: string) => JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
 
+const GUIDE = readFileSync(join(ROOT, "docs/guides/service/README.md"), "utf8");
+const [DEPLOY_COMMAND = "", SECRETS_FILE = ""] = /wrangler deploy --secrets-file (\S+)/.exec(GUIDE) ?? [];
+const SECRET_NAMES = ["UPSTASH_REDIS_REST_URL", "UPSTASH_REDIS_REST_TOKEN", "HOLDFAST_API_KEY"];
+
 let project: string;
+let initOutput: string;
 beforeAll(async () => {
   project = mkdtempSync(join(tmpdir(), "holdfast-template-"));
   await installPackage(project, ["hono", "zod"]);
   writeFileSync(join(project, "package.json"), JSON.stringify({ dependencies: { holdfast: "*" } }));
-  const cli = join(project, "node_modules/holdfast/dist/cli.js");
-  await promisify(execFile)(process.execPath, [cli, "init", "--no-install"], { cwd: project });
+  initOutput = await runInit();
 }, 60_000);
 afterAll(() => rmSync(project, { recursive: true, force: true }));
+
+async function runInit(): Promise<string> {
+  const cli = join(project, "node_modules/holdfast/dist/cli.js");
+  return (await promisify(execFile)(process.execPath, [cli, "init", "--no-install"], { cwd: project }))
+    .stdout;
+}
+
+/** Runs the guide's command with a different value for each secret in the shell, and returns what it would upload. */
+async function dryRunDeploy(): Promise<{ output: string; upload: string; secrets: object }> {
+  const wrangler = join(WORKER, "node_modules/wrangler/bin/wrangler.js");
+  const shellSecrets = Object.fromEntries(SECRET_NAMES.map((name) => [name, "from-the-shell"]));
+  const { stdout, stderr } = await promisify(execFile)(
+    process.execPath,
+    [wrangler, ...DEPLOY_COMMAND.split(" ").slice(1), "--dry-run", "--outfile", "upload"],
+    {
+      cwd: project,
+      env: { ...process.env, ...shellSecrets, WRANGLER_SEND_METRICS: "false", WRANGLER_WRITE_LOGS: "false" },
+    },
+  );
+  const upload = readFileSync(join(project, "upload"), "utf8");
+  const metadata = /^\{"main_module".*$/m.exec(upload)?.[0] ?? "";
+  const bindings: { type: string; name: string; text: string }[] = JSON.parse(metadata).bindings;
+  const secrets = bindings.filter(({ type }) => type === "secret_text").map(({ name, text }) => [name, text]);
+  return { output: stdout + stderr, upload, secrets: Object.fromEntries(secrets) };
+}
 
 it("holdfast init generates the same files and dependency versions that this repository tests", () => {
   // Run from source, the command reads apps/worker directly, so it should find no missing or conflicting files.
@@ -31,16 +60,46 @@ it("holdfast init generates the same files and dependency versions that this rep
   expect(libraries).toEqual({ hono: tested("hono"), zod: tested("zod") });
 });
 
-it("the project from holdfast init passes wrangler deploy --dry-run without warnings", async () => {
-  const wrangler = join(WORKER, "node_modules/wrangler/bin/wrangler.js");
-  const { stdout, stderr } = await promisify(execFile)(
-    process.execPath,
-    [wrangler, "deploy", "--dry-run", "--outdir", "out"],
-    {
-      cwd: project,
-      env: { ...process.env, WRANGLER_SEND_METRICS: "false", WRANGLER_WRITE_LOGS: "false" },
-    },
-  );
-  expect(`${stdout}${stderr}`).not.toMatch(/warning/i);
-  expect(readFileSync(join(project, "out/index.js"), "utf8")).toContain("holdfast");
+it("holdfast init prints the guide's deploy command, and makes its secrets file private", () => {
+  expect(initOutput).toContain(`npx ${DEPLOY_COMMAND}\n`);
+  expect(statSync(join(project, SECRETS_FILE)).mode & 0o777).toBe(0o600);
+});
+
+it("Git and Docker ignore both the secrets file and secrets.env", () => {
+  const files = [SECRETS_FILE, "secrets.env"];
+  const ignoredIn = (cwd: string) =>
+    execFileSync("git", ["check-ignore", ...files], { cwd, encoding: "utf8" })
+      .trim()
+      .split("\n");
+  execFileSync("git", ["init", "--quiet"], { cwd: project });
+  expect([project, ROOT, WORKER].map(ignoredIn)).toEqual([files, files, files]);
+  // Projects from earlier releases have this rule, and their owners may not rerun `holdfast init`.
+  expect(matchesGlob(SECRETS_FILE, ".dev.vars*")).toBe(true);
+
+  const dockerRules = readFileSync(join(ROOT, ".dockerignore"), "utf8").split("\n");
+  for (const path of files.flatMap((file) => [file, `apps/worker/${file}`]))
+    expect(
+      dockerRules.some((rule) => matchesGlob(path, rule)),
+      path,
+    ).toBe(true);
+});
+
+it("the guide's deploy command uploads the file's secrets without warnings, even if the shell has other values", async () => {
+  const path = join(project, SECRETS_FILE);
+  const unfilled = readFileSync(path, "utf8");
+  onTestFinished(() => writeFileSync(path, unfilled));
+  // A dotenv file would expand `$HOME`. Windows editors may add a BOM and CRLF.
+  const filled = `\uFEFF${unfilled.replaceAll("null", '"from-the-file$HOME"').replaceAll("\n", "\r\n")}`;
+  writeFileSync(path, filled);
+  // A second run must not reset the file.
+  await runInit();
+
+  const { output, upload, secrets } = await dryRunDeploy();
+  expect(secrets).toEqual(Object.fromEntries(SECRET_NAMES.map((name) => [name, "from-the-file$HOME"])));
+  expect(output).not.toMatch(/warning/i);
+  expect(upload).toContain("GET /openapi.json lists all routes.");
+}, 120_000);
+
+it("the guide's deploy command uploads no secrets if the file hasn't been filled in", async () => {
+  expect((await dryRunDeploy()).secrets).toEqual({});
 }, 120_000);
