@@ -47,3 +47,21 @@ test.each([
   await expect(client.inspect("a")).rejects.toThrow(why);
   expect(checks).toBe(failsAtOnce ? 1 : 0);
 });
+
+test("a client in a browser blames CORS or a proxy only if getToken succeeds", async () => {
+  vi.stubGlobal("location", { origin: "https://app.example", href: "https://app.example/" });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const fetch = async (url: RequestInfo | URL) => {
+    if (String(url).endsWith("/healthz")) return { type: "opaque" } as Response;
+    throw new TypeError("Failed to fetch");
+  };
+  const tokenError = new Error("the session abc123 has expired");
+  const getToken = vi.fn(async () => options.token).mockRejectedValueOnce(tokenError);
+  const client = createClient({ url: options.url, getToken, fetch, retry: { retries: 0 } });
+
+  const error = await client.acquire("a").catch((error) => error);
+  expect(error).toMatchObject({ code: "unavailable", message: expect.stringContaining("getToken failed") });
+  expect(error.message).not.toMatch(/abc123|allowedOrigins/);
+  expect(error.cause).toBe(tokenError);
+  await expect(client.inspect("a")).rejects.toThrow(/allowedOrigins.*a proxy may have answered instead/);
+});
