@@ -11,6 +11,7 @@ import {
 import { isHeldLease } from "../../core/lease/held-lease.ts";
 import { clientInternals } from "../client-internals.ts";
 import type { QueuePosition } from "../open-attempt-tracker.ts";
+import { isPrerendering } from "../page/prerendering.ts";
 import { whenIdle } from "../page/user-idle-timer.ts";
 import { toHoldfastError } from "../transport/error-responses.ts";
 import type { WatchedLock } from "../watch/watched-lock.ts";
@@ -176,14 +177,14 @@ export class LockSession {
 
   /**
    * A waiter only counts as idle while its tab is hidden, so a forgotten tab leaves the queue without acquiring the
-   * lock.
+   * lock. A prerendered page is also hidden, but the user has yet to open it.
    */
   #releaseWhenIdle(): void {
     const { idleMs, onIdle } = this.#lockRequest;
     this.#stopIdleTimer();
     if (idleMs === undefined) return;
     this.#stopIdleTimer = whenIdle(this.#clock, idleMs, {
-      countsAsActive: () => !this.#lease && globalThis.document?.visibilityState !== "hidden",
+      countsAsActive: () => !this.#lease && (globalThis.document?.visibilityState !== "hidden" || isPrerendering()),
       save: () => this.#lease && onIdle(this.#lease),
       release: () => void this.end({ status: "idle", reason: "inactivity" }),
     });
