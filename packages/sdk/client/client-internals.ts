@@ -24,6 +24,7 @@ export interface ClientInternals {
   /** Calls `listener` when the client is closed, after its leases were marked as lost. */
   onClose(listener: () => void): void;
   readonly workers: Set<WorkerUnloadHandler>;
+  removeWorker(worker: WorkerUnloadHandler): void;
   /** Asks the service to end these attempts, giving up their leases and queue positions. */
   send(openAttempts: readonly OpenAttempt[]): Promise<void>;
   /** Prefetches the token, because there's no time when the page unloads. */

@@ -1,3 +1,4 @@
+import { getEventListeners } from "node:events";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { systemClock } from "../core/index.ts";
 import { createClient } from "./create-client.ts";
@@ -203,6 +204,38 @@ it("the client releases a held lease with a single keepalive request on pagehide
   await taking;
   leave();
   expect(sent.slice(1)).toMatchObject([{ path: "/v1/leases/release", keepalive: true }]);
+});
+
+it("close() sends one keepalive request, and an ordinary one only if the browser rejects it", async () => {
+  vi.stubGlobal("isSecureContext", true);
+  for (const isOverQuota of [false, true]) {
+    const keepaliveFlags: boolean[] = [];
+    const fetch = async (url: RequestInfo | URL, { body, keepalive = false }: RequestInit = {}) => {
+      if (String(url).endsWith("/acquire")) return Response.json(lease(JSON.parse(String(body)).owner));
+      keepaliveFlags.push(keepalive);
+      if (keepalive && isOverQuota) throw new TypeError("Failed to fetch");
+      return Response.json({ outcome: "released" });
+    };
+    const client = createClient({
+      url: "https://locks.example/",
+      token: "key",
+      retry: { retries: 0 },
+      fetch,
+    });
+    await client.acquire("a");
+    await client.close();
+    expect(keepaliveFlags).toEqual(isOverQuota ? [true, false] : [true]);
+  }
+});
+
+it("a closed client listens for pagehide until its watched worker's client is closed too", async () => {
+  const client = clientOf();
+  const port = watchWorker(client);
+  const worker = clientOf({ releasePort: port, releaseOnPageHide: false });
+  await client.close();
+  expect(getEventListeners(page, "pagehide")).not.toEqual([]);
+  await worker.close();
+  await vi.waitFor(() => expect(getEventListeners(page, "pagehide")).toEqual([]));
 });
 
 it("the requests sent on pagehide stay within the browser's 64 KiB keepalive limit", async () => {

@@ -118,7 +118,7 @@ export function watchWorker(client: Client): MessagePort {
     await internals.send(attemptsToRelease.map(([, attempt]) => attempt)).catch(() => {});
     for (const [key, attempt] of attemptsToRelease)
       if (openAttempts.get(key) === attempt) openAttempts.delete(key);
-    if (openAttempts.size === 0) internals.workers.delete(onPageUnload);
+    if (openAttempts.size === 0) internals.removeWorker(onPageUnload);
   };
   port1.onmessage = ({ data }: MessageEvent<MessageFromWorker>) => {
     internals.prefetchToken();
@@ -128,7 +128,7 @@ export function watchWorker(client: Client): MessagePort {
         void releaseAll();
       });
     if ("end" in data) {
-      internals.workers.delete(onPageUnload);
+      internals.removeWorker(onPageUnload);
       port1.close();
     }
     if (!("key" in data)) return;

@@ -5,6 +5,7 @@ import { startChromium } from "../../support/chromium.ts";
 import { KEY, type RunningService, startService } from "../start-lock-service.ts";
 import type { Tab } from "./pages/tab.ts";
 import { type Site, startSite } from "./serve-test-pages.ts";
+import { startSlowNetwork } from "./slow-network-proxy.ts";
 
 // Tests holdfast/client in Chromium against a cross-origin lock service.
 
@@ -99,6 +100,17 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       expect(await found(kept)).toMatchObject({ held: true });
     });
 
+    it("finishes a release when the user navigates away, even with releaseOnPageHide off", async () => {
+      await using network = await startSlowNetwork(service.url);
+      const page = await openTab({ service: network.url, keep: "1" });
+      await take(page, name);
+      await network.delayDuring(async () => {
+        await page.evaluate((name) => void tab.release(name), name);
+        await page.reload();
+      });
+      await until(name, { held: false }, SOON_MS);
+    });
+
     it("reports its lease as lost and rejoins the queue when restored from the back/forward cache", async () => {
       const page = await openTab();
       const queue = `${name}-queue`;
@@ -152,6 +164,14 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       const page = await openTab();
       await page.evaluate((name) => tab.startWorker(name), name);
       await page.close({ runBeforeUnload: true });
+      await until(name, { held: false }, SOON_MS);
+    });
+
+    it("releases a worker's locks when the user leaves after the page's client was closed", async () => {
+      const page = await openTab();
+      await page.evaluate((name) => tab.startWorker(name), name);
+      await page.evaluate(() => tab.close());
+      await page.reload();
       await until(name, { held: false }, SOON_MS);
     });
 

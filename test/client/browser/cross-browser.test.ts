@@ -4,6 +4,7 @@ import { KEY, type RunningService, startService } from "../start-lock-service.ts
 import { startNetwork } from "./one-editor/network-fault-proxy.ts";
 import type { CrossBrowserPage } from "./pages/cross-browser.ts";
 import { type Site, startSite } from "./serve-test-pages.ts";
+import { startSlowNetwork } from "./slow-network-proxy.ts";
 
 // Smoke tests for Chromium, Firefox, and WebKit against a cross-origin lock service. Leases last ten minutes, so even
 // on a slow machine, only a release can free a lock.
@@ -107,6 +108,20 @@ for (const { name: browserName, isInstalled, start } of BROWSERS)
         const tab = await open();
         const allEnded = await takeOneOfEach(tab);
         await tab.reload();
+        await allEnded();
+      });
+
+      it("releases all leases and leaves all queues when a redirect follows close() or releaseAll()", async () => {
+        await using network = await startSlowNetwork(service.url);
+        const tab = await open(network.url);
+        const allEnded = await takeOneOfEach(tab);
+        await network.delayDuring(async () => {
+          await tab.evaluate(() => void setTimeout(page.signOut));
+          await vi.waitFor(
+            async () => expect(await tab.evaluate(() => document.title)).toBe("elsewhere"),
+            PATIENCE,
+          );
+        });
         await allEnded();
       });
 

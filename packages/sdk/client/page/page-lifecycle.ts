@@ -1,3 +1,8 @@
+/** True in a page or a Web Worker. */
+export function isBrowser(): boolean {
+  return globalThis.isSecureContext !== undefined;
+}
+
 export interface PageListener {
   /**
    * This handler can be interrupted at any point and then called again. It must keep its state until it has sent its
@@ -27,8 +32,8 @@ export function trackPageLifecycle({ onHide, onShow }: PageListener): () => void
   addEventListener("pagehide", backupListener);
   addEventListener("pageshow", onShow);
   return () => {
-    removeEventListener("pagehide", primaryListener);
-    removeEventListener("pagehide", backupListener);
-    removeEventListener("pageshow", onShow);
+    globalThis.removeEventListener?.("pagehide", primaryListener);
+    globalThis.removeEventListener?.("pagehide", backupListener);
+    globalThis.removeEventListener?.("pageshow", onShow);
   };
 }

@@ -184,7 +184,8 @@ export class LockSession {
     this.#stopIdleTimer();
     if (idleMs === undefined) return;
     this.#stopIdleTimer = whenIdle(this.#clock, idleMs, {
-      countsAsActive: () => !this.#lease && (globalThis.document?.visibilityState !== "hidden" || isPrerendering()),
+      countsAsActive: () =>
+        !this.#lease && (globalThis.document?.visibilityState !== "hidden" || isPrerendering()),
       save: () => this.#lease && onIdle(this.#lease),
       release: () => void this.end({ status: "idle", reason: "inactivity" }),
     });

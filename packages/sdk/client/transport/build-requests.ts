@@ -93,6 +93,7 @@ export function withdrawCalls(
         claim,
         attemptTerms,
       ),
+      outlivesPage: true,
     }));
   if (!firstLockTarget) return [];
   return [
@@ -100,6 +101,7 @@ export function withdrawCalls(
       path: lockPath(firstLockTarget.name, "withdraw"),
       body: acquireBody(firstLockTarget, claim, attemptTerms, 0),
       name: firstLockTarget.name,
+      outlivesPage: true,
     },
   ];
 }
@@ -117,7 +119,7 @@ export function releaseCalls(
       leases: batch,
       ...(waitedMs !== undefined && { waitedMs }),
     };
-    return { path: "v1/leases/release", body, name: batch[0]?.name };
+    return { path: "v1/leases/release", body, name: batch[0]?.name, outlivesPage: true };
   });
 }
 

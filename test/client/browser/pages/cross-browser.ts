@@ -43,6 +43,12 @@ const page = {
       );
   },
   release: (name: string): void => void releases.get(name)?.(),
+  /** Gives up all locks and redirects without waiting for the service. */
+  signOut(): void {
+    clients.first.close().catch(() => {});
+    clients.second.releaseAll().catch(() => {});
+    location.replace("elsewhere.html");
+  },
   /**
    * Slows requests while the page closes. Firefox stops scripts shortly after a tab starts closing, and the delay makes
    * it interrupt the client reliably.

@@ -30,6 +30,8 @@ export interface Tab {
   /** Acquires the lock in a worker, which `terminate` stops. */
   startWorker(name: string, wanted?: string): Promise<void>;
   terminate(): void;
+  release(name: string): Promise<unknown> | undefined;
+  close(): Promise<void>;
 }
 
 let worker: Worker | undefined;
@@ -49,5 +51,7 @@ const tab: Tab = {
     await acquired;
   },
   terminate: () => worker?.terminate(),
+  release: (name) => leases.get(name)?.release(),
+  close: () => client.close(),
 };
 Object.assign(globalThis, { tab });
