@@ -9,6 +9,7 @@ const SLOW_FILES = [
   "test/docs/snippets.tools.test.ts",
   "test/package/install/install-methods.test.ts",
   "test/package/install/contributor-workspace.test.ts",
+  "test/platforms/canceled-requests/canceled-requests.test.ts",
   "test/runtimes/cli-time-limits.test.ts",
   "test/service/dashboard/dashboard.test.ts",
   "test/stores/memory/differential/many-seeds.simulation.test.ts",
