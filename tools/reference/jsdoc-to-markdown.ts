@@ -31,6 +31,9 @@ function tagParagraphs(tag: ts.JSDocTag): string[] {
   if (ts.isJSDocParameterTag(tag)) return splitParagraphs(`\`${tag.name.getText()}\`: ${text}`);
   switch (tag.tagName.text) {
     case "example":
+      // Unfenced code would be joined into one line, where a `//` comment swallows the rest.
+      if (!/^```/m.test(text))
+        throw new Error(`${tag.getSourceFile().fileName}: put each @example in a fenced code block.`);
       return splitParagraphs(text);
     case "returns":
       return splitParagraphs(`**Returns** ${text}`);

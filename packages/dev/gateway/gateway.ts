@@ -43,8 +43,10 @@ export interface Gateway {
  * @throws TypeError for an invalid option, EngineUnavailableError if the engine is unreachable, or the system error
  * (`code` "EADDRINUSE") if the port is in use.
  * @example
+ * ```ts
  * const gateway = await startGateway({ port: 0 });
  * const redis = new Redis({ url: gateway.url, token: "local-token" });
+ * ```
  */
 export const startGateway = async (options: GatewayOptions = {}): Promise<Gateway> => {
   const settings = parseOptions(options);

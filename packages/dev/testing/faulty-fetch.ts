@@ -51,9 +51,11 @@ const platformClock: Pick<Clock, "now" | "setTimeout"> = {
  *
  * @param fetch The underlying implementation. Default: the platform's `fetch`.
  * @example
+ * ```ts
  * const network = faultyFetch();
  * const store = restStore({ url, token, fetch: network.fetch });
  * network.fail({ action: "drop-reply", when: (commands) => commands[0]?.[0] === "EVALSHA" });
+ * ```
  */
 export function faultyFetch(
   fetch: typeof globalThis.fetch = (input, init) => globalThis.fetch(input, init),

@@ -36,9 +36,11 @@ const MAX_TIMERS_PER_INSTANT = 10_000;
  * @param startWallMs Initial wall clock time, in milliseconds since the Unix epoch. Default: 1 January 2026.
  * @param seed An integer that makes `randomBytes` reproducible. Default: the platform's secure random bytes.
  * @example
+ * ```ts
  * const clock = manualClock();
  * const locks = createLocks({ store, clock });
  * await clock.advance(30_000);
+ * ```
  */
 export function manualClock(startWallMs: number = DEFAULT_WALL_MS, seed?: number): ManualClock {
   const timeline = createTimeline();

@@ -3,10 +3,12 @@
  * removed. A `once` listener stays in the set until it's explicitly removed.
  *
  * @example
+ * ```ts
  * const { signal } = new AbortController();
  * const listeners = watchListeners(signal);
  * await locks.acquire("name", { signal });
  * expect(listeners.size).toBe(0);
+ * ```
  */
 export function watchListeners(signal: AbortSignal): ReadonlySet<unknown> {
   const listeners = new Set<unknown>();

@@ -59,7 +59,9 @@ function ownershipContract(clients: ContractClients, kind: string): void {
  *
  * @param contract the store to test.
  * @example
+ * ```ts
  * storeContract({ name: "myStore", makeStore: () => myStore(process.env.REDIS_URL) });
+ * ```
  */
 export function storeContract(contract: StoreContract): void {
   scaledStoreContract(contract, 1);

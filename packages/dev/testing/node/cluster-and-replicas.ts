@@ -33,8 +33,10 @@ export interface RedisCluster extends AsyncDisposable {
  *
  * @throws Error like {@link startRedisServer}, or if the cluster doesn't form in time. Requires Redis 7.
  * @example
+ * ```ts
  * await using cluster = await startRedisCluster({ masters: 3 });
  * const client = new Cluster(cluster.masters.map(({ port }) => ({ host: "127.0.0.1", port })));
+ * ```
  */
 export async function startRedisCluster(options: RedisClusterOptions = {}): Promise<RedisCluster> {
   const { masters: masterCount = 3, args = [] } = options;
@@ -138,10 +140,12 @@ export interface ReplicatedRedis extends AsyncDisposable {
  *
  * @throws Error like {@link startRedisServer}, or if a replica doesn't sync in time.
  * @example
+ * ```ts
  * await using redis = await startReplicatedRedis({ replicas: 2 });
  * await redis.replicas[0]?.kill("SIGSTOP"); // no longer acknowledges writes
  * await redis.primary.kill();
  * await redis.promote(redis.replicas[1]);
+ * ```
  */
 export async function startReplicatedRedis(options: ReplicatedRedisOptions = {}): Promise<ReplicatedRedis> {
   const { replicas: replicaCount = 2, args = [] } = options;

@@ -61,9 +61,11 @@ export interface RedisServer extends AsyncDisposable {
  *
  * @throws Error if `redis-server` isn't installed or doesn't start. The message includes its last log lines.
  * @example
+ * ```ts
  * await using redis = await startRedisServer({ args: ["--appendonly", "yes"] });
  * await redis.kill(); // as in a crash
  * await redis.restart(); // same port, same data
+ * ```
  */
 export async function startRedisServer(options: RedisServerOptions = {}): Promise<RedisServer> {
   const path = redisServerPath(options.path);

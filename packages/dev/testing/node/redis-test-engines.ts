@@ -53,10 +53,12 @@ export function realRedis(): TestEngine | null {
  *
  * @throws Error like {@link realRedis}.
  * @example
- * describe.each(engines())("P1 on $name", (engine) => {
- * // const running = await engine.start();
- * // const gateway = await startGateway({ port: 0, ...running });
+ * ```ts
+ * describe.each(engines())("P1 on $name", async (engine) => {
+ *   const running = await engine.start();
+ *   const gateway = await startGateway({ port: 0, ...running });
  * });
+ * ```
  */
 export function engines(): readonly TestEngine[] {
   const realEngine = realRedis();

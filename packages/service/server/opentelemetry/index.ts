@@ -52,7 +52,9 @@ const HOLD_BUCKET_SECONDS = [0.005, 0.025, 0.1, 0.5, 1, 2.5, 5, 10, 30, 60, 300,
  *
  * @returns An `onEvent` handler. The OpenTelemetry SDK batches its data, so on Workers, flush it in `waitUntil`.
  * @example
+ * ```ts
  * lockService({ redis, operatorKey, onEvent: openTelemetry({ meter: metrics.getMeter("locks"), tracer: trace.getTracer("locks") }) });
+ * ```
  */
 export function openTelemetry({ meter, tracer }: OpenTelemetryOptions): (event: ServiceEvent) => void {
   const recordMetrics = meter && createMetricsRecorder(meter);

@@ -85,7 +85,9 @@ const hasFailureEvent = ({ status, code }: { status: number; code?: string | und
  *
  * @param write - Writes a line. Default: the console.
  * @example
+ * ```ts
  * lockService({ redis, operatorKey, onEvent: jsonLogs() });
+ * ```
  */
 export function jsonLogs(write?: (line: string, event: ServiceEvent) => void): (event: ServiceEvent) => void {
   return (event) => {
