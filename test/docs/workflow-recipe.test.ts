@@ -1,11 +1,13 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { loadRecipe } from "./fault-injection/load-recipe.ts";
 import { writePageModules } from "./write-snippet-modules.ts";
 
 // Runs the Workflows recipe's minutes-long scenarios under virtual time. worker-recipes.test.ts runs the recipe in
 // workerd.
 
 const { path } = writePageModules(["docs/guides/workflow-lock.md"]);
+const startServer = await loadRecipe("workflow-lock", { runs: "in turn", call: undefined });
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const IMPORT_URL = "https://importer.test";
 
@@ -31,10 +33,15 @@ const step = {
 onEveryEngine("the Cloudflare Workflows sample", (f) => {
   let loads = 0;
   let subrequests = 0;
+  const workersModule = () => ({
+    env: { UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN },
+    waitUntil() {},
+    WorkflowEntrypoint: class {},
+  });
+
   /** Returns the importer's response statuses: `statuses`, then 200. */
   async function runImport(instanceId: string, statuses: number[] = [], steps = step): Promise<number[]> {
-    const env = { UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN };
-    vi.doMock("cloudflare:workers", () => ({ env, waitUntil() {}, WorkflowEntrypoint: class {} }));
+    vi.doMock("cloudflare:workers", workersModule);
     const [answers, toDatabase] = [[] as number[], fetch];
     vi.stubGlobal("fetch", async (url: string, init: RequestInit) => {
       subrequests++;
@@ -83,6 +90,29 @@ onEveryEngine("the Cloudflare Workflows sample", (f) => {
     await f.client().locks.forceRelease("import");
     expect(new Set(fences).size).toBe(2);
   });
+
+  it.each([200, 500])(
+    "keeps the lock if a server closes its client after a step whose request gets a %i",
+    async (status) => {
+      const { Import, locks } = await startServer({
+        modules: { "cloudflare:workers": workersModule() },
+        globals: { fetch: async () => new Response(null, { status }) },
+      });
+      const isHeld = async () => (await f.client().locks.inspect("import")).held;
+      let wasHeldAfterClose = false;
+      const closingAfterImport: typeof step = {
+        do: (name, ...rest) =>
+          step.do(name, ...rest).finally(async () => {
+            if (name !== "import") return;
+            await locks.close();
+            wasHeldAfterClose = await isHeld();
+          }),
+      };
+      const run = new Import().run({ payload: { url: IMPORT_URL } }, closingAfterImport);
+      await (status === 200 ? run : expect(run).rejects.toThrow("Import failed: 500"));
+      expect([wasHeldAfterClose, await isHeld()]).toEqual([true, false]);
+    },
+  );
 
   it("retries the import after a 500 response", async () => {
     expect(await runImport("refused-at-first", [500])).toEqual([500, 200]);
