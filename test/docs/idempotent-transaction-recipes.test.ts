@@ -10,6 +10,7 @@ import { loadRecipe } from "./fault-injection/load-recipe.ts";
 const load = (id: string, edits: Record<string, string> = {}) =>
   loadRecipe(id, { runs: "once", call: undefined, edits });
 const startFetchRoute = await load("idempotency-transaction");
+const startBank = await load("sql-transactions", { "length: 20": "length: 0" });
 const startHonoApp = await load("service-hono-timeout", {
   "// Other middleware goes here.": "transaction,",
   "return c.json": "await insertOrder(); return c.json",
@@ -20,10 +21,10 @@ const sleep = (ms = 0) => ms > 0 && new Promise((resolve) => setTimeout(resolve,
 const countOrders = (db: DatabaseSync) => db.prepare("SELECT * FROM orders").all().length;
 
 /** SQLite checks a deferred foreign key only at COMMIT. */
-function makeCommitsFail(db: DatabaseSync): void {
+function makeCommitsFail(db: DatabaseSync, otherColumns = ""): void {
   db.exec(`DROP TABLE orders;
     CREATE TABLE items (name TEXT PRIMARY KEY);
-    CREATE TABLE orders (item TEXT REFERENCES items DEFERRABLE INITIALLY DEFERRED)`);
+    CREATE TABLE orders (${otherColumns} item TEXT REFERENCES items DEFERRABLE INITIALLY DEFERRED)`);
 }
 
 /** How long each step takes, in milliseconds. `cleanup` comes between the handler and the decision to commit. */
@@ -75,19 +76,61 @@ onEveryEngine("transactions in the idempotency samples", (fixture) => {
     vi.restoreAllMocks();
   });
 
-  it.each([
-    [201, "succeeds", 201, 1],
-    [409, "fails", "FOREIGN KEY constraint failed", 0],
-  ])("a retry gets a %i if the fetch handler's commit %s", async (retry, commit, first, rows) => {
-    const { POST, db } = await startFetchRoute({ modules: {}, globals: {} });
-    if (commit === "fails") makeCommitsFail(db);
-    const request = { method: "POST", headers: headersForAnn(), body: "book" };
-    const send = () =>
-      POST(new Request("https://shop.test/orders", request)).then(
-        ({ status }: Response) => status,
-        ({ message }: Error) => message,
-      );
-    expect([await send(), await send(), countOrders(db)]).toEqual([first, retry, rows]);
+  describe("the fetch handler", () => {
+    async function startShop() {
+      const { POST, db } = await startFetchRoute({ modules: {}, globals: {} });
+      const request = { method: "POST", headers: headersForAnn(), body: "book".repeat(5000) };
+      /** Returns the response's status or the error's message. */
+      const send = (): Promise<number | string> =>
+        POST(new Request("https://shop.test/orders", request)).then(
+          ({ status }: Response) => status,
+          ({ message }: Error) => message,
+        );
+      return { db: db as DatabaseSync, send };
+    }
+
+    it("saves one order if the request is repeated", async () => {
+      const { db, send } = await startShop();
+      expect([await send(), await send(), countOrders(db)]).toEqual([201, 201, 1]);
+    });
+
+    it("saves the order on a retry if the first commit fails", async () => {
+      const { db, send } = await startShop();
+      makeCommitsFail(db, "key TEXT UNIQUE,");
+      expect([await send(), countOrders(db)]).toEqual(["FOREIGN KEY constraint failed", 0]);
+      db.exec("PRAGMA foreign_keys = OFF");
+      expect([await send(), countOrders(db)]).toEqual([201, 1]);
+    });
+
+    it("throws SQLite's own error and allows a retry if the database is full", async () => {
+      const { db, send } = await startShop();
+      db.exec("PRAGMA max_page_count = 1");
+      expect([await send(), countOrders(db)]).toEqual(["database or disk is full", 0]);
+      db.exec("PRAGMA max_page_count = 100");
+      expect([await send(), countOrders(db)]).toEqual([201, 1]);
+    });
+
+    it("saves one order if the handler reruns because its response was never stored", async () => {
+      const { db, send } = await startShop();
+      const startOutage = vi.fn(() => {
+        fixture.gateway.faults.inject({ action: "drop-request", times: Number.POSITIVE_INFINITY });
+        return null;
+      });
+      db.function("start_outage", startOutage);
+      db.exec("CREATE TRIGGER outage BEFORE INSERT ON orders BEGIN SELECT start_outage(); END");
+      expect(await send()).toBe(201);
+      await sleep(120_000);
+      fixture.gateway.faults.clear();
+      startOutage.mockReturnValue(null);
+      expect([await send(), countOrders(db)]).toEqual([201, 1]);
+      expect(startOutage).toHaveBeenCalledTimes(2);
+    });
+  });
+
+  it("the SQL transaction guide's deposit throws SQLite's own error if SQLite has already rolled back", async () => {
+    const { db, deposit } = await startBank({ modules: {}, globals: {} });
+    db.exec("CREATE TRIGGER fail BEFORE UPDATE ON accounts BEGIN SELECT RAISE(ROLLBACK, 'rejected'); END");
+    await expect(deposit(1)).rejects.toThrow("rejected");
   });
 
   const slowMs = GUIDE_TIMEOUT_MS + 1000;

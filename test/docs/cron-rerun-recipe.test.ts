@@ -1,0 +1,62 @@
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { createCron } from "../../packages/sdk/cron/index.ts";
+import { cloudflareCron } from "../../packages/sdk/cron/platforms/index.ts";
+import { startRun, throwing } from "../cron/client-helpers.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { writePageModules } from "./write-snippet-modules.ts";
+
+const { path } = writePageModules(["docs/guides/cron/cloudflare.md"]);
+const { rerun } = await import(path("rerun.ts"));
+const ctx = { waitUntil() {} };
+
+onEveryEngine("the Cloudflare cron guide's manual rerun", (f) => {
+  let env: Record<string, string>;
+
+  beforeEach(() => {
+    env = {
+      UPSTASH_REDIS_REST_URL: f.gateway.url,
+      UPSTASH_REDIS_REST_TOKEN: TOKEN,
+      HOLDFAST_NAMESPACE: f.name(),
+    };
+    for (const level of ["warn", "error"] as const) vi.spyOn(console, level).mockImplementation(() => {});
+  });
+  afterEach(() => void vi.restoreAllMocks());
+
+  const latestRun = async () => (await createCron({ env }).history("report"))[0];
+
+  /** Returns the occurrence that the trigger ran. */
+  async function fireTrigger(work: () => void): Promise<string | undefined> {
+    const controller = { cron: "* * * * *", scheduledTime: Math.floor(Date.now() / 60_000) * 60_000 };
+    await Promise.allSettled([cloudflareCron("report", work, { attempts: 3 })(controller, env, ctx)]);
+    return (await latestRun())?.occurrence;
+  }
+
+  it.each([
+    ["succeeded", 1, () => {}],
+    ["used all its attempts", 3, throwing("mail is down")],
+  ])("runs an occurrence again if it %s", async (_, attempts, firstWork) => {
+    const [scheduledWork, manualWork] = [vi.fn(firstWork), vi.fn()];
+    const occurrence = await fireTrigger(scheduledWork);
+    expect(scheduledWork).toHaveBeenCalledTimes(attempts);
+
+    expect((await rerun(occurrence, manualWork, env, ctx)).status).toBe(200);
+    expect(manualWork).toHaveBeenCalledOnce();
+    expect(await latestRun()).toMatchObject({ occurrence, state: "succeeded" });
+  });
+
+  it("rejects, records the failure, and can be repeated if the work throws", async () => {
+    const occurrence = await fireTrigger(() => {});
+    await expect(rerun(occurrence, throwing("mail is down"), env, ctx)).rejects.toThrow("mail is down");
+    expect(await latestRun()).toMatchObject({ occurrence, state: "failed" });
+    expect((await rerun(occurrence, () => {}, env, ctx)).status).toBe(200);
+  });
+
+  it("returns an error without running if another occurrence is running", async () => {
+    const [occurrence, work] = [await fireTrigger(() => {}), vi.fn()];
+    const other = await startRun(createCron({ env }), { job: "report", occurrence: "another" });
+    expect((await rerun(occurrence, work, env, ctx)).ok).toBe(false);
+    expect(work).not.toHaveBeenCalled();
+    other.end();
+    await other.outcome;
+  });
+});
