@@ -61,6 +61,15 @@ onEveryEngine("the cron guide's catch-up sample", (f) => {
     expect(logError).not.toHaveBeenCalled();
   });
 
+  it("repeats a run that returned a 503", async () => {
+    await otherProcess().cron.run(
+      { ...DIGEST, throwOnFailure: false },
+      () => new Response(null, { status: 503 }),
+    );
+    await startApp();
+    expect(send).toHaveBeenCalledOnce();
+  });
+
   it("logs the error and leaves the job for a manual rerun if catching up fails", async () => {
     send.mockImplementationOnce(throwing("bounced"));
     await startApp();

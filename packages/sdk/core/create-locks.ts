@@ -57,7 +57,7 @@ export interface Locks extends Mutexes {
    * for them in a fixed order, so two `acquireAll` calls can't deadlock. Locks on different Redis Cluster nodes are
    * always acquired in that order. `lease.fence` is the highest of their fencing tokens.
    *
-   * @throws The same errors as `acquire`.
+   * @throws The same errors as `acquire`, and `invalid-argument` for `within`, `steal`, or `onPlace`.
    */
   acquireAll(names: readonly string[], options?: AcquireOptions): Promise<Lease>;
   /**
