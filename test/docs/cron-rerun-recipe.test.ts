@@ -3,10 +3,15 @@ import { createCron } from "../../packages/sdk/cron/index.ts";
 import { cloudflareCron } from "../../packages/sdk/cron/platforms/index.ts";
 import { startRun, throwing } from "../cron/client-helpers.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { writePageModules } from "./write-snippet-modules.ts";
+import { loadRecipe } from "./fault-injection/load-recipe.ts";
 
-const { path } = writePageModules(["docs/guides/cron/cloudflare.md"]);
-const { rerun } = await import(path("rerun.ts"));
+const sample = await loadRecipe("cron-cloudflare-rerun", {
+  runs: "in turn",
+  call: undefined,
+  // The guide says to use the trigger's options.
+  edits: { 'job: "report",': 'job: "report", attempts: 3,' },
+});
+const { rerun } = await sample({ modules: {}, globals: {} });
 const ctx = { waitUntil() {} };
 
 onEveryEngine("the Cloudflare cron guide's manual rerun", (f) => {
