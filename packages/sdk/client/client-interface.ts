@@ -1,7 +1,7 @@
 import type { Locks } from "../core/index.ts";
 
 /**
- * The `holdfast` lock API, backed by the lock service. Code written for `createLocks` runs unchanged. Any call can also
+ * The `holdfast` lock API, backed by the lock service. It rejects `update` and `transaction`. Any call can also
  * reject with `unauthorized` if the service rejects the token.
  */
 export interface Client extends Locks, AsyncDisposable {
