@@ -206,27 +206,28 @@ it("the client releases a held lease with a single keepalive request on pagehide
   expect(sent.slice(1)).toMatchObject([{ path: "/v1/leases/release", keepalive: true }]);
 });
 
-it("close() sends one keepalive request, and an ordinary one only if the browser rejects it", async () => {
-  vi.stubGlobal("isSecureContext", true);
-  for (const isOverQuota of [false, true]) {
+it.each([true, false])(
+  "close() uses keepalive only if the page leaves before the release is answered (releaseOnPageHide: %s)",
+  async (releaseOnPageHide) => {
     const keepaliveFlags: boolean[] = [];
+    const answered = Promise.withResolvers<void>();
     const fetch = async (url: RequestInfo | URL, { body, keepalive = false }: RequestInit = {}) => {
       if (String(url).endsWith("/acquire")) return Response.json(lease(JSON.parse(String(body)).owner));
       keepaliveFlags.push(keepalive);
-      if (keepalive && isOverQuota) throw new TypeError("Failed to fetch");
+      await answered.promise;
       return Response.json({ outcome: "released" });
     };
-    const client = createClient({
-      url: "https://locks.example/",
-      token: "key",
-      retry: { retries: 0 },
-      fetch,
-    });
+    const client = createClient({ url: "https://locks.example/", token: "key", releaseOnPageHide, fetch });
     await client.acquire("a");
-    await client.close();
-    expect(keepaliveFlags).toEqual(isOverQuota ? [true, false] : [true]);
-  }
-});
+    const closed = client.close();
+    await vi.waitFor(() => expect(keepaliveFlags).toEqual([false]));
+    page.dispatchEvent(new Event("pagehide"));
+    answered.resolve();
+    await closed;
+    expect(keepaliveFlags).toEqual([false, true]);
+    expect(getEventListeners(page, "pagehide")).toEqual([]);
+  },
+);
 
 it("a closed client listens for pagehide until its watched worker's client is closed too", async () => {
   const client = clientOf();

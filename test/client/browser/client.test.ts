@@ -100,14 +100,12 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       expect(await found(kept)).toMatchObject({ held: true });
     });
 
-    it("finishes a release when the user navigates away, even with releaseOnPageHide off", async () => {
+    it("finishes close() if the app calls it on pagehide, even with releaseOnPageHide off", async () => {
       await using network = await startSlowNetwork(service.url);
       const page = await openTab({ service: network.url, keep: "1" });
       await take(page, name);
-      await network.delayDuring(async () => {
-        await page.evaluate((name) => void tab.release(name), name);
-        await page.reload();
-      });
+      await page.evaluate(() => addEventListener("pagehide", () => tab.close().catch(() => {})));
+      await network.delayDuring(() => page.reload());
       await until(name, { held: false }, SOON_MS);
     });
 

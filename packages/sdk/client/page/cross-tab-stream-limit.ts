@@ -1,5 +1,3 @@
-import { isBrowser } from "./page-lifecycle.ts";
-
 // Over HTTP/1.1, a browser allows six connections per host across all tabs, and each stream uses one. Tabs share a few
 // stream slots to leave connections free for renewals and app requests. A tab without a slot polls.
 
@@ -8,7 +6,7 @@ const CONNECTION_SLOTS = [0, 1, 2];
 
 /** True in a browser, unless the service is known to use HTTP/2 or HTTP/3. */
 function needsConnectionSlot(url: string): boolean {
-  if (!isBrowser()) return false;
+  if (globalThis.isSecureContext === undefined) return false;
   const resourceTimings = performance.getEntriesByType("resource") as PerformanceResourceTiming[];
   return !resourceTimings.some(
     ({ name, nextHopProtocol }) => name.startsWith(url) && /^h[23]/.test(nextHopProtocol),

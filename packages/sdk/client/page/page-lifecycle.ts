@@ -1,8 +1,3 @@
-/** True in a page or a Web Worker. */
-export function isBrowser(): boolean {
-  return globalThis.isSecureContext !== undefined;
-}
-
 export interface PageListener {
   /**
    * This handler can be interrupted at any point and then called again. It must keep its state until it has sent its
@@ -32,8 +27,16 @@ export function trackPageLifecycle({ onHide, onShow }: PageListener): () => void
   addEventListener("pagehide", backupListener);
   addEventListener("pageshow", onShow);
   return () => {
-    globalThis.removeEventListener?.("pagehide", primaryListener);
-    globalThis.removeEventListener?.("pagehide", backupListener);
-    globalThis.removeEventListener?.("pageshow", onShow);
+    removeEventListener("pagehide", primaryListener);
+    removeEventListener("pagehide", backupListener);
+    removeEventListener("pageshow", onShow);
   };
+}
+
+/** Calls `onLeave` if the page unloads, or is unloading now. Returns an unsubscribe function. */
+export function whenPageLeaves(onLeave: () => void): () => void {
+  if (typeof document !== "object") return () => {};
+  // A listener that's added during an event isn't called for it.
+  if (globalThis.event?.type === "pagehide") onLeave();
+  return trackPageLifecycle({ onHide: onLeave, onShow() {} });
 }

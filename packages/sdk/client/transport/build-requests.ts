@@ -93,7 +93,6 @@ export function withdrawCalls(
         claim,
         attemptTerms,
       ),
-      outlivesPage: true,
     }));
   if (!firstLockTarget) return [];
   return [
@@ -101,7 +100,6 @@ export function withdrawCalls(
       path: lockPath(firstLockTarget.name, "withdraw"),
       body: acquireBody(firstLockTarget, claim, attemptTerms, 0),
       name: firstLockTarget.name,
-      outlivesPage: true,
     },
   ];
 }
@@ -119,7 +117,7 @@ export function releaseCalls(
       leases: batch,
       ...(waitedMs !== undefined && { waitedMs }),
     };
-    return { path: "v1/leases/release", body, name: batch[0]?.name, outlivesPage: true };
+    return { path: "v1/leases/release", body, name: batch[0]?.name };
   });
 }
 

@@ -30,7 +30,6 @@ export interface Tab {
   /** Acquires the lock in a worker, which `terminate` stops. */
   startWorker(name: string, wanted?: string): Promise<void>;
   terminate(): void;
-  release(name: string): Promise<unknown> | undefined;
   close(): Promise<void>;
 }
 
@@ -51,7 +50,6 @@ const tab: Tab = {
     await acquired;
   },
   terminate: () => worker?.terminate(),
-  release: (name) => leases.get(name)?.release(),
   close: () => client.close(),
 };
 Object.assign(globalThis, { tab });
