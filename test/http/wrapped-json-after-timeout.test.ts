@@ -18,6 +18,11 @@ const redact: JsonWrapper = (_, json) => (user, status) => json({ id: user.id ??
 const WRAPPERS: Readonly<Record<string, JsonWrapper>> = {
   "removes a field": redact,
   "removes a field asynchronously": (c, json) => async (user, status) => redact(c, json)(user, status),
+  "also assigns c.res": (c, json) => (user, status) => {
+    const response = json({ id: user.id ?? 0 }, status);
+    c.res = response;
+    return response;
+  },
   "changes the status": (c) => (user) => c.text(`user ${user.id}`, 202),
   "sends XML": (c) => (user, status) =>
     c.body(`<id>${user.id}</id>`, status, { "content-type": "application/xml" }),

@@ -1,7 +1,6 @@
 import { combineSignals } from "../core/abort-signals.ts";
-import { backgroundTimer, sleep } from "../core/clock.ts";
+import { backgroundTimer } from "../core/clock.ts";
 import type { Clock } from "../core/index.ts";
-import { isWorkerd } from "../core/request-scope.ts";
 import { readLines } from "../core/store/rest-protocol.ts";
 import type { ClientSession } from "./http-lock-commands.ts";
 import { withStreamSlot } from "./page/cross-tab-stream-limit.ts";
@@ -9,8 +8,6 @@ import type { ServiceCall, Transport } from "./transport/transport.ts";
 
 /** The service sends keep-alive comments more often than this, so longer silence means the stream is dead. */
 const IDLE_TIMEOUT_MS = 40_000;
-/** In a Worker, streams poll for the end of the session, because another request may close the client. */
-const SESSION_POLL_INTERVAL_MS = 500;
 
 export type OnEvent = (type: string, data: string) => void;
 
@@ -23,16 +20,10 @@ export function createStreamReader(
   clock: Clock,
   timeoutMs: number,
 ): ReadStream {
-  async function waitForSessionEnd(signal: AbortSignal): Promise<void> {
-    const { id } = session;
-    while (session.id === id) await sleep(clock, SESSION_POLL_INTERVAL_MS, signal, true);
-  }
-
   return async (serviceCall, onEvent, signal) => {
     const stopController = new AbortController();
     const stop = () => stopController.abort();
     const combinedAbort = combineSignals(signal, session.signal, stopController.signal);
-    if (isWorkerd()) waitForSessionEnd(stopController.signal).then(stop, () => {});
     let idleTimer: unknown;
     const resetIdleTimer = () => {
       clock.clearTimeout(idleTimer);
@@ -50,7 +41,6 @@ export function createStreamReader(
     await withStreamSlot(transport.url, readStream, stop).catch(() => {});
     clock.clearTimeout(idleTimer);
     combinedAbort.stop();
-    stop();
   };
 }
 
