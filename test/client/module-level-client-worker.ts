@@ -23,10 +23,12 @@ Set.prototype.add = function (value: unknown) {
 let env: Env;
 let skippedMs = 0;
 let streamCount = 0;
+let requestCount = 0;
 const client = createClient({
   url: "https://locks.invalid",
   fetch(url, init) {
     const { pathname } = new URL(String(url));
+    requestCount++;
     if (pathname === "/v1/wake-ups") streamCount++;
     return fetch(env.SERVICE_URL + pathname, init);
   },
@@ -47,6 +49,7 @@ const routes: Record<string, (argument: string) => unknown> = {
   close: () => client.close().then(() => "closed"),
   skip: (ms) => (skippedMs += Number(ms)),
   streamCount: () => streamCount,
+  requestCount: () => requestCount,
   largestCallbackSet: () => Math.max(0, ...[...callbackSets.keys()].map(({ size }) => size)),
 };
 

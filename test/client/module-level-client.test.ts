@@ -83,3 +83,20 @@ it.each(["oldest", "newest"] as const)(
     expect(performance.now() - closedAt).toBeLessThan(AT_ONCE_MS);
   },
 );
+
+it("close() ends another request's acquire that has no reply yet", async () => {
+  const call = await startWorker("newest");
+  const name = service.name();
+  expect(await call(`acquire/${name}`)).toBe("released");
+  service.gateway.faults.inject({ action: "hang", times: 1 });
+  onTestFinished(() => service.gateway.faults.clear());
+  const sentCount = Number(await call("requestCount"));
+  const outcome = call(`acquire/${name}`);
+  await vi.waitFor(async () => expect(Number(await call("requestCount"))).toBeGreaterThan(sentCount), SOON);
+
+  const closedAt = performance.now();
+  const closed = call("close");
+  expect(await outcome).toContain("client is closed");
+  expect(performance.now() - closedAt).toBeLessThan(AT_ONCE_MS);
+  expect(await closed).toBe("closed");
+});

@@ -1,4 +1,3 @@
-import { combineSignals } from "../core/abort-signals.ts";
 import { backgroundTimer } from "../core/clock.ts";
 import type { Clock } from "../core/index.ts";
 import { readLines } from "../core/store/rest-protocol.ts";
@@ -23,7 +22,7 @@ export function createStreamReader(
   return async (serviceCall, onEvent, signal) => {
     const stopController = new AbortController();
     const stop = () => stopController.abort();
-    const combinedAbort = combineSignals(signal, session.signal, stopController.signal);
+    const combinedAbort = session.watchCurrent(signal, stopController.signal);
     let idleTimer: unknown;
     const resetIdleTimer = () => {
       clock.clearTimeout(idleTimer);

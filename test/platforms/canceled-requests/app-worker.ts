@@ -54,8 +54,12 @@ function createHandler(call: Call, waitUntil: Connection["waitUntil"]): ReturnTy
     STORE === "Redis"
       ? restStore({ url: GATEWAY_URL, token: TOKEN, fetch: reportingFetch })
       : durableObjectStore(reportingBinding);
-  const client = createClient({ url: SERVICE_URL, token: KEY, fetch: reportingFetch, waitUntil });
-  return call.create({ store, client, waitUntil, work: () => report("working") });
+  return call.create({
+    store,
+    waitUntil,
+    createClient: () => createClient({ url: SERVICE_URL, token: KEY, fetch: reportingFetch, waitUntil }),
+    work: () => report("working"),
+  });
 }
 
 const moduleLevelHandlers = new Map(
@@ -69,8 +73,9 @@ export default {
     const visit = (await request.json()) as VisitRequest;
     const call = CALLS[visit.call] as Call;
     const handle = moduleLevelHandlers.get(call) ?? createHandler(call, (work) => ctx.waitUntil(work));
+    const { signal } = visit.usesSignal ? request : new AbortController();
     return new Response(
-      await currentVisit.run(visit, () => handle({ ...visit, ctx }).then(() => "served", String)),
+      await currentVisit.run(visit, () => handle({ ...visit, ctx, signal }).then(() => "served", String)),
     );
   },
 };

@@ -12,7 +12,7 @@ import {
   type Store,
 } from "../../../packages/sdk/core/index.ts";
 import { createMutexes } from "../../../packages/sdk/core/mutex/index.ts";
-import { createCron, createCronOver, createOnce } from "../../../packages/sdk/cron/index.ts";
+import { type Cron, createCron, createCronOver, createOnce } from "../../../packages/sdk/cron/index.ts";
 import { cloudflareCron } from "../../../packages/sdk/cron/platforms/index.ts";
 import { isFirst } from "../../../packages/sdk/first/index.ts";
 import { idempotency, lockRoute } from "../../../packages/sdk/http/hono/index.ts";
@@ -33,8 +33,8 @@ export const WAIT_MS = 15_000;
 export interface Connection {
   readonly store: Store;
   readonly waitUntil: (work: Promise<unknown>) => void;
-  /** A client of the lock service. */
-  readonly client: Client;
+  /** Creates a client of the lock service. */
+  readonly createClient: () => Client;
   /** The work that the call protects. */
   readonly work: () => Promise<string>;
 }
@@ -45,6 +45,8 @@ export interface Visit {
   readonly waitMs: number;
   readonly scheduledTime: number;
   readonly ctx: ExecutionContext;
+  /** The request's signal, which only reports a disconnect with `enable_request_signal`. */
+  readonly signal: AbortSignal;
 }
 
 export interface Call {
@@ -54,6 +56,8 @@ export interface Call {
   readonly staysHeld?: readonly Phase[];
   /** Phases that the call doesn't have. */
   readonly lacks?: readonly Phase[];
+  /** Phases in which the call isn't given the request's signal. */
+  readonly withoutSignal?: readonly Phase[];
   readonly needsRedis?: true;
   /** Whether all callers share one run of the work. */
   readonly deduplicates?: true;
@@ -65,10 +69,13 @@ export interface Call {
 const WITH_RENEWAL: readonly Phase[] = ["before the first reply"];
 const WITHOUT_RENEWAL: readonly Phase[] = ["before the first reply", "while it works"];
 
-function withClient<T>(
-  createClient: (connection: Connection) => T,
-  handle: (client: T, visit: Visit, work: Connection["work"]) => Promise<unknown>,
-): Call["create"] {
+// An abort withdraws the run and releases its lock in concurrent requests. If a retry gets the lock in between, it takes
+// the run for a crash and gets a 409, so the outcome would depend on timing.
+const RACES_WITH_ABORT: readonly Phase[] = ["before the first reply"];
+
+type Handler<T> = (client: T, visit: Visit, work: Connection["work"]) => Promise<unknown>;
+
+function withClient<T>(createClient: (connection: Connection) => T, handle: Handler<T>): Call["create"] {
   return (connection) => {
     const client = createClient(connection);
     return (visit) => handle(client, visit, connection.work);
@@ -78,11 +85,11 @@ function withClient<T>(
 const toLocks = ({ store, waitUntil }: Connection) => createLocks({ store, waitUntil });
 const toRedlock = (connection: Connection) => new Redlock([toLocks(connection)]);
 const toLockManager = (connection: Connection) => createLockManager(toLocks(connection));
-const toClient = ({ client }: Connection) => client;
+const toClient = ({ createClient }: Connection) => createClient();
 const redlockRetries = (waitMs: number) => ({ retryCount: waitMs / 100, retryDelay: 100, retryJitter: 0 });
 
-function postRequest(name: string): Request {
-  return new Request(`http://app/${name}`, { method: "POST", headers: { "idempotency-key": name } });
+function postRequest({ name, signal }: Visit): Request {
+  return new Request(`http://app/${name}`, { method: "POST", headers: { "idempotency-key": name }, signal });
 }
 
 async function readOrThrow(response: Response): Promise<string> {
@@ -94,15 +101,11 @@ function withMiddleware(createMiddleware: (connection: Connection) => Middleware
   return withClient(
     (connection) =>
       new Hono().post("/:name", createMiddleware(connection), async (c) => c.text(await connection.work())),
-    async (app, { name, ctx }) => readOrThrow(await app.fetch(postRequest(name), {}, ctx)),
+    async (app, visit) => readOrThrow(await app.fetch(postRequest(visit), {}, visit.ctx)),
   );
 }
 
-const runJob: Parameters<typeof withClient<Pick<ReturnType<typeof createCron>, "run">>>[1] = async (
-  cron,
-  { name, waitMs },
-  work,
-) => {
+const runJob: Handler<Cron> = async (cron, { name, waitMs }, work) => {
   const run = await cron.run({ job: name, occurrence: "1", whenRunning: "wait", waitMs }, work);
   if (run.outcome === "failed") throw run.error;
   if (run.outcome === "skipped" && run.why !== "succeeded") throw new Error(run.why);
@@ -111,6 +114,11 @@ const runJob: Parameters<typeof withClient<Pick<ReturnType<typeof createCron>, "
 export const CALLS: Readonly<Record<string, Call>> = {
   "locks.request": {
     create: withClient(toLocks, (locks, { name, waitMs }, work) => locks.request(name, { waitMs }, work)),
+  },
+  "locks.request with the request's signal": {
+    create: withClient(toLocks, (locks, { name, waitMs, signal }, work) =>
+      locks.request(name, { waitMs, signal }, work),
+    ),
   },
   "locks.request with a background release": {
     create: withClient(toLocks, (locks, { name, waitMs }, work) =>
@@ -180,7 +188,9 @@ export const CALLS: Readonly<Record<string, Call>> = {
   },
   "lockRoute with the service": {
     needsRedis: true,
-    create: withMiddleware(({ client }) => lockRoute((c) => c.req.path, { locks: client, waitMs: WAIT_MS })),
+    create: withMiddleware(({ createClient }) =>
+      lockRoute((c) => c.req.path, { locks: createClient(), waitMs: WAIT_MS }),
+    ),
   },
   "client.request": {
     needsRedis: true,
@@ -195,6 +205,7 @@ export const CALLS: Readonly<Record<string, Call>> = {
     ),
   },
   idempotent: {
+    withoutSignal: RACES_WITH_ABORT,
     deduplicates: true,
     create: withClient(
       ({ store, work }) =>
@@ -206,10 +217,11 @@ export const CALLS: Readonly<Record<string, Call>> = {
             waitMs: WAIT_MS,
           },
         ),
-      async (handler, { name, ctx }) => readOrThrow(await handler(postRequest(name), {}, ctx)),
+      async (handler, visit) => readOrThrow(await handler(postRequest(visit), {}, visit.ctx)),
     ),
   },
   idempotency: {
+    withoutSignal: RACES_WITH_ABORT,
     deduplicates: true,
     create: withMiddleware(({ store }) => idempotency({ store, scope: () => "ann", waitMs: WAIT_MS })),
   },
@@ -221,11 +233,10 @@ export const CALLS: Readonly<Record<string, Call>> = {
     deduplicates: true,
     needsRedis: true,
     grantingReply: 2,
-    create: withClient(
-      ({ client, waitUntil }) =>
-        createCronOver({ commands: cronCommands(client), locks: client }, { waitUntil }),
-      runJob,
-    ),
+    create: withClient(({ createClient, waitUntil }) => {
+      const locks = createClient();
+      return createCronOver({ commands: cronCommands(locks), locks }, { waitUntil });
+    }, runJob),
   },
   cloudflareCron: {
     deduplicates: true,
@@ -293,6 +304,35 @@ export const CALLS: Readonly<Record<string, Call>> = {
     create: withClient(toClient, async (client, { name, waitMs }, work) => {
       const lease = await client.acquire(name, { waitMs, renew: true });
       await work().finally(() => lease.release());
+    }),
+  },
+  "locks.close after acquire with renew": {
+    staysHeld: WITH_RENEWAL,
+    create:
+      (connection) =>
+      async ({ name, waitMs }) => {
+        const locks = toLocks(connection);
+        await locks.acquire(name, { waitMs, renew: true });
+        await connection.work().finally(() => locks.close());
+      },
+  },
+  "client.close after acquire with renew": {
+    needsRedis: true,
+    staysHeld: WITH_RENEWAL,
+    create:
+      ({ createClient, work }) =>
+      async ({ name, waitMs }) => {
+        const client = createClient();
+        await client.acquire(name, { waitMs, renew: true });
+        await work().finally(() => client.close());
+      },
+  },
+  "client.releaseAll after acquire with renew": {
+    needsRedis: true,
+    staysHeld: WITH_RENEWAL,
+    create: withClient(toClient, async (client, { name, waitMs }, work) => {
+      await client.acquire(name, { waitMs, renew: true });
+      await work().finally(() => client.releaseAll());
     }),
   },
   "redlock.acquire": {

@@ -7,11 +7,12 @@ import { CALLS, type Phase, type Visit, WAIT_MS } from "./calls.ts";
 /** What a request reports before it continues. `canceling` comes from its visitor, which disconnects on the response. */
 export type Step = "sending" | "replied" | "subscribed" | "working" | "canceling";
 
-export interface VisitRequest extends Omit<Visit, "ctx"> {
+export interface VisitRequest extends Omit<Visit, "ctx" | "signal"> {
   /** A key of `CALLS`. */
   readonly call: string;
   readonly reportUrl: string;
   readonly willCancel: boolean;
+  readonly usesSignal: boolean;
 }
 
 /** The Worker continues once this settles. `dropped` resolves if workerd ends the request first. */
@@ -38,11 +39,16 @@ class Callers {
   didOverlap = false;
   #runningCount = 0;
   readonly #urls: Urls;
-  readonly #target: Pick<VisitRequest, "call" | "name" | "scheduledTime">;
+  readonly #target: Pick<VisitRequest, "call" | "name" | "scheduledTime" | "usesSignal">;
 
-  constructor(urls: Urls, call: string) {
+  constructor(urls: Urls, call: string, usesSignal = true) {
     this.#urls = urls;
-    this.#target = { call, name: crypto.randomUUID(), scheduledTime: new Date().setUTCMinutes(0, 0, 0) };
+    this.#target = {
+      call,
+      usesSignal,
+      name: crypto.randomUUID(),
+      scheduledTime: new Date().setUTCMinutes(0, 0, 0),
+    };
   }
 
   /** Resolves to "served" or the call's error. */
@@ -102,8 +108,8 @@ async function cancelRequest(
 
 /** Cancels one request in `phase`, and resolves to what the next caller gets: "served", "stays held", or a problem. */
 export async function cancelAndCallAgain(urls: Urls, call: string, phase: Phase): Promise<string> {
-  const { staysHeld, deduplicates, grantingReply = 1 } = CALLS[call] ?? {};
-  const callers = new Callers(urls, call);
+  const { staysHeld, withoutSignal, deduplicates, grantingReply = 1 } = CALLS[call] ?? {};
+  const callers = new Callers(urls, call, !withoutSignal?.includes(phase));
   const resume = gate();
   let holderResult: Promise<string> | undefined;
   if (phase === "while it's queued") {

@@ -27,15 +27,16 @@ export function trackPageLifecycle({ onHide, onShow }: PageListener): () => void
   addEventListener("pagehide", backupListener);
   addEventListener("pageshow", onShow);
   return () => {
-    removeEventListener("pagehide", primaryListener);
-    removeEventListener("pagehide", backupListener);
-    removeEventListener("pageshow", onShow);
+    // A test environment such as jsdom may have removed its globals by the time a release finishes.
+    globalThis.removeEventListener?.("pagehide", primaryListener);
+    globalThis.removeEventListener?.("pagehide", backupListener);
+    globalThis.removeEventListener?.("pageshow", onShow);
   };
 }
 
 /** Calls `onLeave` if the page unloads, or is unloading now. Returns an unsubscribe function. */
 export function whenPageLeaves(onLeave: () => void): () => void {
-  if (typeof document !== "object") return () => {};
+  if (typeof document !== "object" || !globalThis.addEventListener) return () => {};
   // A listener that's added during an event isn't called for it.
   if (globalThis.event?.type === "pagehide") onLeave();
   return trackPageLifecycle({ onHide: onLeave, onShow() {} });
