@@ -23,7 +23,7 @@ import { NAMESPACE, type StorePair } from "./memory-and-redis-stores.ts";
 // 1. Retention. The memory store keeps data exactly as long as guaranteed. The server may keep it longer, because exact
 //    expiration would cost extra commands, but never expires it early.
 
-/** Deletes server keys for data the memory store has dropped. @throws Disagreement if a key has no TTL. */
+/** Deletes server keys for data the memory store has dropped. @throws MismatchError if a key has no TTL. */
 export function deleteOnServer({ call }: StorePair, keys: readonly string[]): void {
   if (!call || keys.length === 0 || call("EXISTS", ...keys) === 0) return;
   for (const key of keys) {

@@ -10,7 +10,7 @@ import type { ComparedStore, StorePair } from "./memory-and-redis-stores.ts";
 export interface Operation<State> {
   /** The move's line in a failure report. */
   readonly text: string;
-  /** @throws Disagreement */
+  /** @throws MismatchError */
   run(state: State): Promise<void>;
 }
 
@@ -25,7 +25,7 @@ export interface CommandSuite<State> {
 
 export class MismatchError extends Error {}
 
-/** @throws Disagreement if the values differ. */
+/** @throws MismatchError if the values differ. */
 export function assertSame(label: string, memory: unknown, server: unknown): void {
   if (isDeepStrictEqual(memory, server)) return;
   const format = (value: unknown) => inspect(value, { depth: 6, breakLength: 200, sorted: true });
@@ -38,7 +38,7 @@ export function assertSame(label: string, memory: unknown, server: unknown): voi
  * Sends a request to both stores and returns their responses. Holdfast errors other than `unavailable` are treated as
  * responses.
  *
- * @throws Disagreement if the server isn't Redis and its response differs.
+ * @throws MismatchError if the server isn't Redis and its response differs.
  */
 export async function sendToBoth<T>(
   { memory, server, call }: StorePair,
