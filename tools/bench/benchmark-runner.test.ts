@@ -4,7 +4,7 @@ import { withResults } from "../support/markdown.ts";
 import { type Bench, createMeasurements, quantile, type Row } from "./benchmark-runner.ts";
 import { holdfast, holdfastPolling } from "./peers/lock-library-interface.ts";
 import { redisSemaphore, redlock, redlockUniversal, upstashLock, verrou } from "./peers/third-party-locks.ts";
-import { costPerItem, WORKLOADS, type Workload } from "./per-item-cost.ts";
+import { type Client, costPerItem, WORKLOADS, type Workload } from "./per-item-cost.ts";
 import { formatTables, tablesWithSpread } from "./result-tables.ts";
 import { sizes } from "./scenarios/bundle-sizes.ts";
 import { contention, inversionPercent } from "./scenarios/contention.ts";
@@ -24,6 +24,40 @@ const peers = [
   upstashLock(10),
   ...(tcp ? [redisSemaphore, redlock, redlockUniversal, verrou] : []),
 ];
+
+interface LockCounts {
+  readonly holders: number;
+  readonly waiting: number;
+}
+
+interface WorkloadEffect {
+  /** What's on the server after the measured part. */
+  readonly onServer: LockCounts;
+  /** Omitted if the measured part can end before any request arrives. */
+  readonly minRequests?: number;
+}
+
+/** What each of the `WORKLOADS` must do with `count` items. Time and memory are too noisy to show that it ran. */
+function workloadEffects(count: number): Readonly<Record<string, WorkloadEffect>> {
+  const allHeld = { holders: count, waiting: 0 };
+  return {
+    "names: taking each": { onServer: allHeld, minRequests: count },
+    "names: listing all": { onServer: allHeld, minRequests: 1 },
+    "waiters: 10 s without a change": { onServer: { holders: 1, waiting: count } },
+    "waiters: all give up at once": { onServer: { holders: 1, waiting: 0 } },
+    "holders: permits of one semaphore": { onServer: allHeld, minRequests: count },
+    "leases: 10 s of renewing 30 s each": { onServer: allHeld },
+    "jobs: one run each": { onServer: { holders: 0, waiting: 0 }, minRequests: 2 * count },
+  };
+}
+
+async function countOnServer(client: Client): Promise<LockCounts> {
+  const { locks } = await client.locks.list({ limit: 1000 });
+  return {
+    holders: locks.flatMap(({ holders }) => holders).length,
+    waiting: locks.reduce((sum, { waiting }) => sum + waiting, 0),
+  };
+}
 
 describe("a single run of each benchmark scenario", () => {
   let network: Network;
@@ -52,6 +86,21 @@ describe("a single run of each benchmark scenario", () => {
   }
   const value = (rows: readonly Row[], metric: string, peer = holdfast.name) =>
     rows.find((row) => row.metric === metric && row.peer === peer)?.median;
+
+  /** Checks that `ratioMetric` is the peer's `metric` divided by the baseline's. */
+  function expectRatio(
+    rows: readonly Row[],
+    ratioMetric: string,
+    metric: string,
+    peer: string,
+    baseline: string,
+  ): void {
+    const measured = Number(value(rows, metric, peer));
+    expect(measured, `${peer}: ${metric}`).toBeGreaterThan(0);
+    expect(value(rows, ratioMetric, peer), `${peer}: ${ratioMetric}`).toBeCloseTo(
+      measured / Number(value(rows, metric, baseline)),
+    );
+  }
 
   it.each(["one", "each"] as const)(
     "measures contention with no overlapping holders (clients: %s)",
@@ -92,22 +141,52 @@ describe("a single run of each benchmark scenario", () => {
     "compares Redis CPU time for an uncontended lock with the Redis in Action baseline lock",
     async () => {
       const rows = await rowsOf((bench) => serverCpu(bench, 3));
-      expect(value(rows, "new name vs. baseline", "baseline lock")).toBe(1);
-      expect(value(rows, "reused name", "holdfast, mutex")).toBeGreaterThan(0);
+      for (const peer of ["holdfast, mutex", "holdfast, semaphore"])
+        for (const metric of ["new name", "reused name"])
+          expectRatio(rows, `${metric} vs. baseline`, metric, peer, "baseline lock");
     },
   );
 
   it.each(WORKLOADS)("measures the cost of $what with 2 and 4 items", async (work) => {
-    const quick = { ...work, prepare: (client, count) => work.prepare(client, count, 50) } satisfies Workload;
-    const rows = await rowsOf((bench) => costPerItem(bench, "growth", [2, 4], [quick]));
+    const expected = (count: number) => workloadEffects(count)[work.what];
+    const checked: Workload = {
+      ...work,
+      async prepare(client, count) {
+        // Earlier scenarios leave locks behind.
+        await network.call("command", "FLUSHALL");
+        const { run, end } = await work.prepare(client, count, 50);
+        return {
+          run,
+          async end() {
+            try {
+              await expect
+                .poll(() => countOnServer(client), { timeout: 10_000 })
+                .toEqual(expected(count)?.onServer);
+            } finally {
+              await end?.();
+            }
+          },
+        };
+      },
+    };
+    const rows = await rowsOf((bench) => costPerItem(bench, "growth", [2, 4], [checked]));
     expect([...new Set(rows.map(({ peer }) => peer))]).toEqual([`${work.what}: 2`, `${work.what}: 4`]);
-    for (const row of rows) expect(row.median, row.metric).toBeGreaterThanOrEqual(0);
+    for (const count of [2, 4]) {
+      const minRequests = expected(count)?.minRequests;
+      if (minRequests)
+        expect(value(rows, "requests", `${work.what}: ${count}`)).toBeGreaterThanOrEqual(minRequests / count);
+    }
   });
 
   it("compares the CPU time of a streamed export with and without a lock", async () => {
+    await network.call("resetMeter");
     const rows = await rowsOf((bench) => streamCpu(bench, 5000));
-    expect(value(rows, "CPU vs. unwrapped", "unwrapped")).toBe(1);
-    for (const peer of ["lockedResponse", "lockRoute"]) expect(value(rows, "CPU", peer)).toBeGreaterThan(0);
+    for (const peer of ["lockedResponse", "lockRoute"])
+      expectRatio(rows, "CPU vs. unwrapped", "CPU", peer, "unwrapped");
+    // Both wrappers acquire and release the lock twice: to warm up, and for the measured download.
+    await expect
+      .poll(async () => (await network.call("meter")).requests, { timeout: 10_000 })
+      .toBeGreaterThanOrEqual(8);
   });
 
   it("measures memory use under 64 MB for 20 unread response bodies, on Node and in workerd", {

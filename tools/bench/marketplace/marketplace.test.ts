@@ -17,16 +17,23 @@ import {
 } from "./trade-operations.ts";
 
 describe.skipIf(redisServerPath() === null && !process.env.CI)("the marketplace benchmark", () => {
-  it("reports a listing count and a table row for each concurrency-control strategy", async () => {
+  it("completes trades and reports a table row for each concurrency-control strategy", async () => {
     const measurements = createMeasurements();
     await using network = await startNetwork("redis-server");
     const bench = { network, measurements, runs: 1, progress: () => {} };
     await marketplace(bench, [{ sellers: 2, buyers: 1 }], 4, 200);
     const rows = measurements.rows();
     for (const guard of Object.keys(STRATEGIES)) {
-      const listings = rows.find((row) => row.peer === guard && row.metric === "listings");
-      expect(listings?.median, guard).toBeGreaterThanOrEqual(0);
+      // This divides by the number of trades, including the warm-up, so it's missing or null if there were none.
+      const perTrade = rows.find((row) => row.peer === guard && row.metric === "script time per trade");
+      expect(perTrade?.median, guard).toBeTypeOf("number");
       expect(tablesWithSpread(rows)).toContain(`| ${guard}`);
+    }
+    // A stall can use up one strategy's 200 ms, so the rates are checked across all of them.
+    for (const metric of ["listings", "purchases"]) {
+      const rates = rows.filter((row) => row.metric === metric).map(({ median }) => Number(median));
+      expect(rates, metric).toHaveLength(Object.keys(STRATEGIES).length);
+      expect(Math.max(...rates), metric).toBeGreaterThan(0);
     }
   });
 
