@@ -207,6 +207,7 @@ describe("a single run of each benchmark scenario", () => {
 
   it("measures bundle sizes", async () => {
     const rows = await rowsOf(sizes);
+    expect(rows.map(({ peer }) => peer)).toContain("holdfast");
     for (const row of rows) expect(row.median, row.peer).toBeGreaterThan(1000);
   });
 });
