@@ -15,6 +15,14 @@ import { snippetFileName, useSnippetRunner } from "./snippet-runner.ts";
 const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const reader = useSnippetRunner();
 
+/** The Deno, Netlify, and Supabase apps are type-checked in their own projects, in `test/package/install`. */
+const COMPILED_FOLDERS: readonly string[] = ["examples", "vitest", "gateway", "first", "recipes"];
+
+/** Without such a file or a TypeScript snippet, a page's type check would pass whatever the page says. */
+function isCompiled(path: string): boolean {
+  return /\.[cm]?tsx?$/.test(path) && COMPILED_FOLDERS.some((folder) => path.startsWith(`${folder}/`));
+}
+
 const documents = await Promise.all(
   ["README.md", "site/front-page.md", ...globSync("docs/**/*.md", { cwd: ROOT }).sort()].map(
     async (document) => {
@@ -41,7 +49,7 @@ describe("code snippets in the docs", { timeout: 60_000 }, () => {
     });
     afterAll(() => rm(folder, { recursive: true, force: true }));
 
-    it.runIf(files.size > 0 || snippets.some(({ language }) => language === "ts"))(
+    it.runIf([...files.keys()].some(isCompiled) || snippets.some(({ language }) => language === "ts"))(
       "passes the type check",
       async () => {
         await reader.execute(process.execPath, [join(await installedPath("typescript"), "bin/tsc")], folder);
@@ -133,7 +141,7 @@ async function folderOf(
       "tsconfig.json",
       JSON.stringify({
         compilerOptions,
-        include: ["*.ts", "examples", "vitest", "gateway", "first", "recipes"],
+        include: ["*.ts", ...COMPILED_FOLDERS],
       }),
     ],
     ["generated.d.ts", GENERATED_TYPES],
