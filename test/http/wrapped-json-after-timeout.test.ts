@@ -19,7 +19,7 @@ const WRAPPERS: Readonly<Record<string, JsonWrapper>> = {
   "removes a field": redact,
   "removes a field asynchronously": (c, json) => async (user, status) => redact(c, json)(user, status),
   "also assigns c.res": (c, json) => (user, status) => {
-    const response = json({ id: user.id ?? 0 }, status);
+    const response = json(user, status);
     c.res = response;
     return response;
   },

@@ -92,6 +92,10 @@ app.post("/slow", idempotency({ ...options, timeoutMs: 50 }), async (c) => {
   await timedOut;
   return c.redirect("/orders/" + ++runs, 303);
 });
+app.post("/slow-json", idempotency({ ...options, timeoutMs: 50 }), async (c) => {
+  await timedOut;
+  return c.json(++runs, 201);
+});
 
 async function send(path, order) {
   const headers = { "idempotency-key": path, "content-type": "application/json" };
@@ -101,9 +105,9 @@ async function send(path, order) {
 }
 const statuses = [];
 for (const body of ["bad", "good", "good", "other"]) statuses.push(await send("/orders", body));
-statuses.push(await send("/slow"));
+statuses.push(await send("/slow"), await send("/slow-json"));
 goOn();
-statuses.push(await send("/slow"));
+statuses.push(await send("/slow"), await send("/slow-json"));
 console.log(statuses.join(" ") + ", runs: " + runs);
 `;
 
