@@ -102,6 +102,17 @@ onEveryEngine("transactions in the idempotency samples", (fixture) => {
       expect([await send(), countOrders(db)]).toEqual([201, 1]);
     });
 
+    it("confirms the saved item if a released key comes back with another one", async () => {
+      const { POST } = await startFetchRoute({ modules: {}, globals: {} });
+      const init = { method: "POST", headers: headersForAnn() };
+      const order = (body: string) => POST(new Request("https://shop.test/orders", { ...init, body }));
+      vi.spyOn(Response, "json").mockImplementationOnce(() => {
+        throw new Error("failed after the commit");
+      });
+      await expect(order("book")).rejects.toThrow("failed after the commit");
+      expect(await (await order("lamp")).json()).toEqual({ ordered: "book" });
+    });
+
     it("throws SQLite's own error and allows a retry if the database is full", async () => {
       const { db, send } = await startShop();
       db.exec("PRAGMA max_page_count = 1");
