@@ -102,8 +102,11 @@ async function cancelRequest(
     paused.open();
     return resumed;
   });
-  if (!pausedStep) throw new Error(`the request ended before it could be canceled: ${result}`);
-  return pausedStep;
+  // A background release may start after the response.
+  return vi.waitFor(() => {
+    if (!pausedStep) throw new Error(`the request ended without reaching the phase: ${result}`);
+    return pausedStep;
+  }, WAIT_MS);
 }
 
 /** Cancels one request in `phase`, and resolves to what the next caller gets: "served", "stays held", or a problem. */
