@@ -23,6 +23,11 @@ const WRAPPERS: Readonly<Record<string, JsonWrapper>> = {
     c.res = response;
     return response;
   },
+  "reads c.res.status": (c) => (user) => c.text(`user ${user.id}`, c.res.status < 400 ? 201 : 500),
+  "sets a header": (c, json) => (user, status) => {
+    c.header("x-api-version", "2");
+    return json(user, status);
+  },
   "changes the status": (c) => (user) => c.text(`user ${user.id}`, 202),
   "sends XML": (c) => (user, status) =>
     c.body(`<id>${user.id}</id>`, status, { "content-type": "application/xml" }),
