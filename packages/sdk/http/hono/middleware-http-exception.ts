@@ -44,6 +44,18 @@ export function isRefusalBeforeHandler(error: unknown): boolean {
   return error instanceof Refusal && refusalsBeforeHandler.has(error);
 }
 
+const contextsWithSkippedHandler = new WeakSet<Context>();
+
+/** Like `refusalBeforeHandler`, for middleware that returns a response because the client is no longer waiting. */
+export function skipHandler(c: Context, response: Response): Response {
+  contextsWithSkippedHandler.add(c);
+  return response;
+}
+
+export function isHandlerSkipped(c: Context): boolean {
+  return contextsWithSkippedHandler.has(c);
+}
+
 /** CORS headers, as set by an outer `cors()`. Without them, browsers don't let the page read any response. */
 const CORS_HEADERS = /^(access-control-.*|vary)$/;
 
