@@ -11,7 +11,7 @@ const address = { hostname: "127.0.0.1", port: 0 };
 const printPort = ({ port }: { readonly port: number }) => console.log(String(port));
 
 /** Serves the app with this runtime's usual server, and prints the port. */
-export function listen(app: Hono): void {
+export function listen(app: Pick<Hono, "fetch">): void {
   if (Bun) printPort(Bun.serve({ ...address, fetch: app.fetch }));
   else if (Deno) Deno.serve({ ...address, onListen: printPort }, app.fetch);
   else serve({ ...address, fetch: app.fetch }, printPort);
