@@ -20,3 +20,11 @@ it("the bytes depend on the seed, which defaults to HOLDFAST_PROPERTY_SEED", () 
   expect(firstBytes()).toEqual(firstBytes(PROPERTY_SEED));
   expect(firstBytes()).not.toEqual(firstBytes(PROPERTY_SEED + 1));
 });
+
+it("the monotonic clock doesn't go backward when virtual time starts", () => {
+  const realNow = systemClock.now();
+  const stop = startVirtualTime();
+  const virtualNow = systemClock.now();
+  stop();
+  expect(virtualNow).toBeGreaterThan(realNow);
+});

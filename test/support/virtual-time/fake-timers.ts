@@ -6,6 +6,11 @@ import { PROPERTY_SEED } from "../property-seed.ts";
 
 /** An arbitrary date that no test expects to be in the past. */
 const VIRTUAL_START_TIME_MS = Date.UTC(2030, 0, 1);
+/**
+ * Keeps `performance.now()` from going backward. Test files share the SDK's module state, so a stall that it recorded in
+ * real time would otherwise seem to have happened during a virtual lease.
+ */
+const MONOTONIC_START_MS = 86_400_000;
 
 /** Adapts the global clock and timers for the simulation server. */
 export const platformTime: Pick<VirtualTime, "nowMs" | "at" | "entered"> = {
@@ -45,10 +50,11 @@ function installFakes(seed: number): () => void {
   // date discards the previous start's cache, which could otherwise give two attempts the same ID.
   systemClock.randomBytes(1);
   vi.useFakeTimers({
-    now: VIRTUAL_START_TIME_MS,
+    now: VIRTUAL_START_TIME_MS - MONOTONIC_START_MS,
     toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval", "Date", "performance"],
     fakeNodeBuiltins: true,
   });
+  vi.advanceTimersByTime(MONOTONIC_START_MS);
   vi.setTimerTickMode("nextTimerAsync");
   // These have their own timers, which would use the system clock.
   vi.waitFor = virtualWaitFor;
