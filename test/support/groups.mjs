@@ -34,6 +34,7 @@ export const GROUPS = {
       "test/http",
       "test/lua",
       "test/once",
+      "test/progress",
       "test/properties",
       "test/stores",
       "test/support",

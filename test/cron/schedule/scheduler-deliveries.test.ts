@@ -80,21 +80,27 @@ onEveryEngine("a scheduler's delivery", (f) => {
         fc.asyncProperty(scene, async ({ deliveries, options }) => {
           const job = f.name();
           const succeeded = new Set<string>();
+          let runCount = 0;
           await Promise.all(
             deliveries.map(async ({ occurrence, afterMs, takesMs, fails }) => {
               const { cron } = cronClient(f);
               let failures = fails ? 1 : 0;
+              let didSucceed = false;
               await sleep(afterMs);
               const isDone = await platform(() =>
                 cron.run({ job, occurrence, lockAtMostForMs: 5000, ...options }, async () => {
+                  runCount++;
                   await sleep(takesMs);
                   if (failures-- > 0) throw new Error("down");
                   succeeded.add(occurrence);
+                  didSucceed = true;
                 }),
               );
               if (isDone) expect(succeeded).toContain(occurrence);
+              if (didSucceed) expect(isDone).toBe(true);
             }),
           );
+          expect(runCount).toBeGreaterThan(0);
         }),
         { numRuns: 12 },
       );
