@@ -73,7 +73,7 @@ export default {
     const visit = (await request.json()) as VisitRequest;
     const call = CALLS[visit.call] as Call;
     const handle = moduleLevelHandlers.get(call) ?? createHandler(call, (work) => ctx.waitUntil(work));
-    const { signal } = visit.usesSignal ? request : new AbortController();
+    const { signal } = request;
     return new Response(
       await currentVisit.run(visit, () => handle({ ...visit, ctx, signal }).then(() => "served", String)),
     );

@@ -56,8 +56,6 @@ export interface Call {
   readonly staysHeld?: readonly Phase[];
   /** Phases that the call doesn't have. */
   readonly lacks?: readonly Phase[];
-  /** Phases in which the call isn't given the request's signal. */
-  readonly withoutSignal?: readonly Phase[];
   readonly needsRedis?: true;
   /** Whether all callers share one run of the work. */
   readonly deduplicates?: true;
@@ -68,10 +66,6 @@ export interface Call {
 // Nothing promises that a lease from `acquire` is released, so only its renewal keeps a canceled request running.
 const WITH_RENEWAL: readonly Phase[] = ["before the first reply"];
 const WITHOUT_RENEWAL: readonly Phase[] = ["before the first reply", "while it works"];
-
-// An abort withdraws the run and releases its lock in concurrent requests. If a retry gets the lock in between, it takes
-// the run for a crash and gets a 409, so the outcome would depend on timing.
-const RACES_WITH_ABORT: readonly Phase[] = ["before the first reply"];
 
 type Handler<T> = (client: T, visit: Visit, work: Connection["work"]) => Promise<unknown>;
 
@@ -205,7 +199,6 @@ export const CALLS: Readonly<Record<string, Call>> = {
     ),
   },
   idempotent: {
-    withoutSignal: RACES_WITH_ABORT,
     deduplicates: true,
     create: withClient(
       ({ store, work }) =>
@@ -221,7 +214,6 @@ export const CALLS: Readonly<Record<string, Call>> = {
     ),
   },
   idempotency: {
-    withoutSignal: RACES_WITH_ABORT,
     deduplicates: true,
     create: withMiddleware(({ store }) => idempotency({ store, scope: () => "ann", waitMs: WAIT_MS })),
   },

@@ -12,7 +12,6 @@ export interface VisitRequest extends Omit<Visit, "ctx" | "signal"> {
   readonly call: string;
   readonly reportUrl: string;
   readonly willCancel: boolean;
-  readonly usesSignal: boolean;
 }
 
 /** The Worker continues once this settles. `dropped` resolves if workerd ends the request first. */
@@ -39,13 +38,12 @@ class Callers {
   didOverlap = false;
   #runningCount = 0;
   readonly #urls: Urls;
-  readonly #target: Pick<VisitRequest, "call" | "name" | "scheduledTime" | "usesSignal">;
+  readonly #target: Pick<VisitRequest, "call" | "name" | "scheduledTime">;
 
-  constructor(urls: Urls, call: string, usesSignal = true) {
+  constructor(urls: Urls, call: string) {
     this.#urls = urls;
     this.#target = {
       call,
-      usesSignal,
       name: crypto.randomUUID(),
       scheduledTime: new Date().setUTCMinutes(0, 0, 0),
     };
@@ -111,8 +109,8 @@ async function cancelRequest(
 
 /** Cancels one request in `phase`, and resolves to what the next caller gets: "served", "stays held", or a problem. */
 export async function cancelAndCallAgain(urls: Urls, call: string, phase: Phase): Promise<string> {
-  const { staysHeld, withoutSignal, deduplicates, grantingReply = 1 } = CALLS[call] ?? {};
-  const callers = new Callers(urls, call, !withoutSignal?.includes(phase));
+  const { staysHeld, deduplicates, grantingReply = 1 } = CALLS[call] ?? {};
+  const callers = new Callers(urls, call);
   const resume = gate();
   let holderResult: Promise<string> | undefined;
   if (phase === "while it's queued") {

@@ -6,7 +6,12 @@ import type {
   ReleaseArguments,
 } from "../commands/piggyback-scripts.ts";
 import { HoldfastError, invalid } from "../errors.ts";
-import { type ParsedOptions, parseOptions, type TryAcquireOptions } from "../lease/acquire-options.ts";
+import {
+  type CancelFailedAcquire,
+  type ParsedOptions,
+  parseOptions,
+  type TryAcquireOptions,
+} from "../lease/acquire-options.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
 import { tryAcquire } from "../queue/acquire.ts";
@@ -106,13 +111,15 @@ export function tryAcquireWithPiggyback<T>(
   name: string,
   options: TryAcquireOptions,
   send: SendPiggybackAcquire<T>,
-  mayCancel?: Promise<boolean>,
+  cancel?: CancelFailedAcquire,
 ): Promise<PiggybackAcquireResult<T>> {
   const clientContext = contextsByCloseMethod.get(close) as ClientContext;
+  const cancelFailedAcquire: CancelFailedAcquire = (error) =>
+    cancel !== undefined && !(error instanceof SkippedError) && cancel(error);
   return acquireWithPiggyback(
     clientContext,
     name,
-    { ...parseOptions(options, clientContext.defaults, false), mayCancel },
+    { ...parseOptions(options, clientContext.defaults, false), cancelFailedAcquire },
     tryAcquire,
     send,
   );

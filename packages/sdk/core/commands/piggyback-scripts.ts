@@ -60,6 +60,8 @@ export interface PiggybackRunner {
     piggyback: PiggybackScript,
     ...releaseArgs: ReleaseArguments
   ): Promise<PiggybackReleaseReply<Reply>>;
+  /** Runs a script that cancels this acquire, and takes the same keys and arguments for the lock. */
+  cancel(piggyback: PiggybackScript, options: RunOptions, acquireArgs: AcquireArguments): Promise<true>;
 }
 
 export function createPiggybackRunner(
@@ -97,6 +99,13 @@ export function createPiggybackRunner(
       );
       const [releaseReply = null, work = null] = decodeList(reply);
       return { wasHeld: decodeFlag(releaseReply), work };
+    },
+    async cancel({ script, keys, args }, options, acquireArgs) {
+      const [{ name }] = acquireArgs;
+      const acquireScriptInput = encodeAcquire(store, namespace, ...acquireArgs);
+      const extraKeys = [...keys, ...acquireScriptInput.keys];
+      await runScript(script, "release", [name], [...acquireScriptInput.args, ...args], options, extraKeys);
+      return true;
     },
   };
 }

@@ -9,9 +9,13 @@ import {
 } from "../clock.ts";
 import { invalid, LockLostError, type LossReason } from "../errors.ts";
 import type { Emit } from "../events.ts";
+import type { RunOptions } from "../store/store.ts";
 import type { LeaseMode } from "../types.ts";
 import type { LeaseInfo } from "./lease-info.ts";
 import { LeaseTimer } from "./lease-timer.ts";
+
+/** Resolves to whether the lease was still held. */
+export type SendRelease = (options: RunOptions) => Promise<boolean>;
 
 export type LeaseOrigin = "granted" | "adopted";
 
@@ -48,6 +52,8 @@ export class LeaseState {
   isReleasing = false;
   /** A background write that must settle before the release. */
   lastWrite: Promise<void> | undefined;
+  /** Replaces the release request, so the same request can also do other work. */
+  replaceRelease: ((sendRelease: SendRelease) => SendRelease) | undefined;
   /**
    * Positive while a callback is running under the lease or its result is being stored. `close()` waits for this work.
    */

@@ -3,11 +3,8 @@ import { withLockNames } from "../errors.ts";
 import { mayBeTemporary, POST_CALLBACK_WAIT_MS, retryOptionsWithin } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
 import type { ReleaseOutcome } from "../types.ts";
-import type { LeaseState } from "./lease-state.ts";
+import type { LeaseState, SendRelease } from "./lease-state.ts";
 import type { LeaseManager } from "./manager.ts";
-
-/** Resolves to whether the lease was still held. */
-export type SendRelease = (options: RunOptions) => Promise<boolean>;
 
 /**
  * Minimum time budget for a release that includes a write. The request may continue after the lease expires, because
@@ -80,9 +77,10 @@ export async function releaseInBackground(manager: LeaseManager, lease: LeaseSta
   manager.openReleases--;
 }
 
-function createReleaseSender({ commands }: LeaseManager, { terms }: LeaseState): SendRelease {
+function createReleaseSender({ commands }: LeaseManager, { terms, replaceRelease }: LeaseState): SendRelease {
   const locksToRelease = terms.names.map((name, i) => ({ name, fence: terms.fences[i] ?? 0 }));
-  return (options) => commands.release(locksToRelease, terms.claim, options);
+  const send: SendRelease = (options) => commands.release(locksToRelease, terms.claim, options);
+  return replaceRelease?.(send) ?? send;
 }
 
 async function sendRelease(

@@ -7,7 +7,6 @@ import { decodeBegin, isJobUnlisted } from "../../runs/commands/decode-replies.t
 import type { CombinedJobCommands, CombinedJobStore } from "../../runs/commands/piggyback-job-commands.ts";
 import { decodeFinishWithRelease } from "../../runs/commands/piggyback-task-commands.ts";
 import { taskKeys } from "../../runs/commands/redis-key-names.ts";
-import { sendScript } from "../../runs/commands/send-script.ts";
 import { listingRetentionMs } from "../schedule/retention-periods.ts";
 import { createJobList } from "./job-list.ts";
 import { beginScriptArgs, finishScriptArgs } from "./script-arguments.ts";
@@ -66,14 +65,11 @@ export function combinedJobCommands(store: Store, namespace: string, emit: Emit)
       await jobList.recordEnd(request, {});
       return reply;
     },
-    withdrawStart: ({ task, id, keepForMs, lockAtMostForMs }, options) =>
-      sendScript(
-        store,
-        withdrawJobStartScript,
-        taskKeys(namespace, task),
-        [id, keepForMs, lockAtMostForMs],
-        options,
-      ),
+    withdrawStart({ task, id, keepForMs, lockAtMostForMs }, ...cancelArgs) {
+      const args = [id, keepForMs, lockAtMostForMs];
+      const keys = taskKeys(namespace, task);
+      return combinedScriptRunner.cancel({ script: withdrawJobStartScript, keys, args }, ...cancelArgs);
+    },
     listJob: jobList.recordStart,
   };
 }

@@ -94,30 +94,34 @@ onRealEngine("a combined lock and cron job script interrupted at any command", (
       }));
   });
 
-  it.each(ATTEMPTS)("retrying the withdraw-job-start script cancels %s", async (_, attempt) => {
-    const work: Promise<unknown>[] = [];
-    const { cron, network } = await warmClient((one) => void work.push(one));
-    /** Starts an attempt and aborts before the response arrives. */
-    async function loseStart(job: string) {
-      const giveUp = new AbortController();
-      network.fail({ action: "delay-reply", delayMs: 5000, when: isBeginRequest });
-      const run = cron.run({ job, occurrence, signal: giveUp.signal }, () => expect.unreachable());
-      await vi.waitFor(
-        async () => expect(await cron.look(job, occurrence)).toMatchObject({ state: "running" }),
-        5000,
-      );
-      giveUp.abort(new Error("no more time"));
-      await expect(run).rejects.toThrow("no more time");
-      await Promise.all(work);
-    }
-    await loseStart(f.name());
-    await atEachPoint(withdrawJobStartScript, async (job, stop) => {
-      if (attempt === 2) await cron.run({ job, occurrence }, throwing("declined")).catch(() => {});
-      stop();
-      await loseStart(job);
-      const result = { attempt, interrupted: false };
-      expect(await cron.run({ job, occurrence }, describeRun)).toMatchObject({ result });
-      expect(await cron.history(job)).toHaveLength(attempt);
-    });
-  });
+  it.each(ATTEMPTS)(
+    "retrying the withdraw-job-start script cancels %s and frees its lock",
+    async (_, attempt) => {
+      const work: Promise<unknown>[] = [];
+      const { cron, network } = await warmClient((one) => void work.push(one));
+      /** Starts an attempt and aborts before the response arrives. */
+      async function loseStart(job: string) {
+        const giveUp = new AbortController();
+        network.fail({ action: "delay-reply", delayMs: 5000, when: isBeginRequest });
+        const run = cron.run({ job, occurrence, signal: giveUp.signal }, () => expect.unreachable());
+        await vi.waitFor(
+          async () => expect(await cron.look(job, occurrence)).toMatchObject({ state: "running" }),
+          5000,
+        );
+        giveUp.abort(new Error("no more time"));
+        await expect(run).rejects.toThrow("no more time");
+        await Promise.all(work);
+      }
+      await loseStart(f.name());
+      await atEachPoint(withdrawJobStartScript, async (job, stop) => {
+        if (attempt === 2) await cron.run({ job, occurrence }, throwing("declined")).catch(() => {});
+        stop();
+        await loseStart(job);
+        expect(await f.client().locks.inspect(`cron:${job}`)).toMatchObject({ held: false });
+        const result = { attempt, interrupted: false };
+        expect(await cron.run({ job, occurrence }, describeRun)).toMatchObject({ result });
+        expect(await cron.history(job)).toHaveLength(attempt);
+      });
+    },
+  );
 });

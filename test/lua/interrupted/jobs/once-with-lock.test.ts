@@ -127,7 +127,7 @@ onRealEngine("a once script interrupted at any command", (f) => {
   it.each([
     ["the first attempt", 1],
     ["an attempt after a failure", 2],
-  ])("retrying the withdraw-start script cancels %s", (_, attempt) => {
+  ])("retrying the withdraw-start script cancels %s and frees its lock", (_, attempt) => {
     const scene = async (key: string, stop: () => void) => {
       const work: Promise<unknown>[] = [];
       const { once, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
@@ -144,8 +144,32 @@ onRealEngine("a once script interrupted at any command", (f) => {
       if (attempt === 2) await once(key, throwing("declined")).catch(() => {});
       stop();
       await loseStart(key);
+      expect(await f.client().locks.inspect(`once:${key}`)).toMatchObject({ held: false });
       expect((await once(key, describeRun)).result).toEqual({ attempt, interrupted: false });
     };
-    return atEachPoint(withdrawStartScript, scene, 2);
+    return atEachPoint(withdrawStartScript, scene);
+  });
+
+  it("the withdraw-start script never frees the lock before the attempt is withdrawn, even if it isn't retried", async () => {
+    const states = new Set<string>();
+    await atEachPoint(withdrawStartScript, async (key, stop) => {
+      const { once, network } = await warmClient();
+      const before = f.gateway.faults.lastScript;
+      const hasScriptRun = () => f.gateway.faults.lastScript !== before;
+      const always = Number.POSITIVE_INFINITY;
+      network.fail({
+        action: "status",
+        afterExecuting: true,
+        times: always,
+        when: runsScript(acquireAndBeginScript),
+      });
+      network.fail({ action: "drop-request", times: always, when: hasScriptRun });
+      stop();
+      await once(key, () => expect.unreachable(), { waitMs: 0 }).catch(() => {});
+      await vi.waitUntil(hasScriptRun, 10_000);
+      const { held } = await f.client().locks.inspect(`once:${key}`);
+      states.add(`${await f.gateway.command("HGET", `holdfast:{once:${key}}:task`, "state")}, held: ${held}`);
+    });
+    expect([...states]).toEqual(["running, held: true", "idle, held: true", "idle, held: false"]);
   });
 });

@@ -98,7 +98,7 @@ export const WAITING_MUTATIONS: MutationsByFile = {
       replace: "",
     },
   },
-  "core/lua/cancel.lua": {
+  "core/lua/lib/cancel.lua": {
     "taken-back-attempts-forgotten": {
       description: "A cancellation does not block an acquire that is still on its way.",
       find: "  Attempts.cancel(lock, waiter.attempt)\n",

@@ -9,7 +9,7 @@ import type { FinishAndReleaseReply } from "../../../runs/commands/piggyback-tas
 import type { BeginReply, FinishAsk } from "../../../runs/commands/task-commands.ts";
 import type { CommandContext } from "../database/database.ts";
 import { acquire } from "../lock/acquire.ts";
-import { release } from "../lock/lease-commands.ts";
+import { cancel, release } from "../lock/lease-commands.ts";
 import type { LockRequest } from "../lock/lock-state.ts";
 import { begin } from "./begin-attempt.ts";
 import { finish, withdrawAttempt } from "./finish-attempt.ts";
@@ -76,7 +76,11 @@ export function finishAndReleaseJob(
  * Cancels any attempt that this call started. Used when the call got no reply to its start request. If that request is
  * still in flight, it will be rejected as stale.
  */
-export function withdrawJobStart(context: CommandContext, jobCall: JobDeliveryIdentity): void {
+export function withdrawJobStart(
+  context: CommandContext,
+  jobCall: JobDeliveryIdentity,
+  lockAttempt?: LockAttempt,
+): true | undefined {
   const task = findTask(context, jobCall.task) ?? newTask(jobCall.task);
   if (isRunningForCallId(task, jobCall)) {
     withdrawAttempt(context, task, { ...jobCall, ...task.latest });
@@ -84,6 +88,16 @@ export function withdrawJobStart(context: CommandContext, jobCall: JobDeliveryId
     recordCallId(task, jobCall);
     extendTaskRetention(context, task, runningTaskRetentionMs(jobCall));
   }
+  return cancelLockAttempt(context, lockAttempt);
+}
+
+export type LockAttempt = Pick<LockRequest, "target" | "claim">;
+
+/** Returns a withdrawal's reply. Legacy clients omit `lockAttempt` and cancel it in a separate request. */
+export function cancelLockAttempt(context: CommandContext, lockAttempt?: LockAttempt): true | undefined {
+  if (!lockAttempt) return undefined;
+  cancel(context, lockAttempt.target, lockAttempt.claim);
+  return true;
 }
 
 function recordCallId(task: TaskState, { id }: JobDeliveryIdentity): void {

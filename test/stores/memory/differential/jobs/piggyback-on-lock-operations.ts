@@ -1,3 +1,4 @@
+import type { AcquireArguments } from "../../../../../packages/sdk/core/commands/acquire-arguments.ts";
 import { mutex, UNQUEUED_TERMS } from "../../../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
 import { chooseLockName, taskLock } from "../../../../../packages/sdk/runs/commands/redis-key-names.ts";
 import type { BeginAsk } from "../../../../../packages/sdk/runs/commands/task-commands.ts";
@@ -46,11 +47,17 @@ export function finishAndRelease(delivery: Delivery, outcome: RunOutcome): JobOp
   });
 }
 
-export function withdrawStart({ task, id }: Delivery): JobOperation {
+function acquireArgumentsFor(delivery: Delivery, name: string): AcquireArguments {
+  return [mutex(name), claimOf(delivery), UNQUEUED_TERMS, "try", 0, {}];
+}
+
+export function withdrawStart(delivery: Delivery): JobOperation {
+  const { task, id } = delivery;
+  const acquireArgs = acquireArgumentsFor(delivery, taskLock(task));
   return {
     text: `${id} withdraws its start`,
     run: async (state) =>
-      void (await state.send(async ({ once }) => void (await once.withdrawStart({ task, id }, {})))),
+      void (await state.send(({ once }) => once.withdrawStart({ task, id }, {}, acquireArgs))),
   };
 }
 
@@ -102,11 +109,10 @@ export function finishAndReleaseJob(delivery: Delivery, round: number, outcome: 
 }
 
 export function withdrawJobStart(delivery: Delivery): JobOperation {
+  const acquireArgs = acquireArgumentsFor(delivery, chooseLockName(delivery.task, delivery.lock));
   return {
     text: `${delivery.id} withdraws its start`,
     run: async (state) =>
-      void (await state.send(
-        async ({ combined: carried }) => void (await carried.withdrawStart(delivery, {})),
-      )),
+      void (await state.send(({ combined }) => combined.withdrawStart(delivery, {}, acquireArgs))),
   };
 }

@@ -1,0 +1,104 @@
+import { describe, expect, it, vi } from "vitest";
+import { faultyFetch } from "../../packages/dev/testing/index.ts";
+import { restStore, type Store } from "../../packages/sdk/core/index.ts";
+import { createCron, createOnce, type OnceOptions } from "../../packages/sdk/cron/index.ts";
+import type { CommandCallScript } from "../../packages/sdk/stores/memory/client/send-command.ts";
+import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
+import { disconnect, onEveryEngine, TOKEN } from "../support/fixture.ts";
+import type { Work } from "./calls.ts";
+import { Link, sleep } from "./link.ts";
+
+type CallOptions = Pick<OnceOptions, "signal" | "ttlMs">;
+type WaitUntil = (work: Promise<unknown>) => void;
+type Send = (
+  client: { store: Store; waitUntil?: WaitUntil },
+  name: string,
+  work: Work,
+  options?: CallOptions,
+) => Promise<unknown>;
+
+const CALLS: Readonly<Record<string, Send>> = {
+  once: (client, key, work, options) => createOnce(client)(key, work, { waitMs: 0, ...options }),
+  "a job": (client, job, work, options) =>
+    createCron(client).run({ job, occurrence: "first", ...options }, work),
+};
+
+onEveryEngine("withdrawing a start", (f) => {
+  const connect = (send = fetch) => restStore({ url: f.gateway.url, token: TOKEN, fetch: send });
+
+  describe.each(Object.entries(CALLS))("of %s", (_, send) => {
+    /** Aborts a call after its start has executed. */
+    async function abortStart(store: Store, options: CallOptions = {}, onAbort = () => {}) {
+      const [name, link, controller] = [f.name(), new Link(() => 10), new AbortController()];
+      const background: Promise<unknown>[] = [];
+      controller.signal.onabort = onAbort;
+      link.onExecuted = () => controller.abort();
+      const client = {
+        store: link.wrapStore(store),
+        waitUntil: (work: Promise<unknown>) => void background.push(work),
+      };
+      const call = send(client, name, () => expect.unreachable(), { ...options, signal: controller.signal });
+      await expect(call).rejects.toMatchObject({ name: "AbortError" });
+      async function finishCleanup(): Promise<void> {
+        for (const work of background) await work;
+      }
+      return { name, link, finishCleanup };
+    }
+
+    async function expectFirstAttempt(store: Store, name: string): Promise<void> {
+      const work = vi.fn();
+      await send({ store }, name, work);
+      expect(work).toHaveBeenCalledExactlyOnceWith(
+        expect.objectContaining({ attempt: 1, interrupted: false }),
+      );
+    }
+
+    it("sends nothing if a full database rejected the start", async () => {
+      const error = "OOM command not allowed when used memory > 'maxmemory'.";
+      const reject = vi.fn(async () => Response.json({ error }, { status: 400 }));
+      await expect(send({ store: connect(reject) }, f.name(), () => {})).rejects.toMatchObject({
+        code: "refused",
+      });
+      await sleep(60_000);
+      expect(reject).toHaveBeenCalledOnce();
+    });
+
+    it("frees a lock with a long TTL after a two-minute outage", async () => {
+      const network = faultyFetch();
+      const { name } = await abortStart(connect(network.fetch), { ttlMs: 300_000 }, () =>
+        disconnect(network),
+      );
+      await sleep(120_000);
+      network.clear();
+      await sleep(10_000);
+      await expectFirstAttempt(connect(), name);
+    });
+
+    it("stops after about one TTL if the outage continues", async () => {
+      const network = faultyFetch();
+      const { finishCleanup } = await abortStart(connect(network.fetch), { ttlMs: 30_000 }, () =>
+        disconnect(network),
+      );
+      const startedAt = Date.now();
+      await finishCleanup();
+      expect(Date.now() - startedAt).toBeGreaterThan(29_000);
+      expect(Date.now() - startedAt).toBeLessThan(40_000);
+    });
+
+    it.each([
+      ["one request if the store cancels the lock attempt too", 2, 1],
+      ["two requests if an older Durable Object ignores the lock attempt", 1, 2],
+    ])("frees the lock in %s", async (_, knownArgumentCount, requestCount) => {
+      const store = memoryStore();
+      const run: Store["run"] = (script, ...rest) => {
+        const { call } = script as CommandCallScript;
+        const args = script.name.startsWith("withdraw") ? call.args.slice(0, knownArgumentCount) : call.args;
+        return store.run({ ...script, call: { ...call, args } } as CommandCallScript, ...rest);
+      };
+      const { name, link, finishCleanup } = await abortStart({ ...store, run });
+      await finishCleanup();
+      expect(link.requestCount - 1).toBe(requestCount);
+      await expectFirstAttempt(store, name);
+    });
+  });
+});
