@@ -47,10 +47,13 @@ onEveryEngine("idempotency, if the client disconnects while lockRoute waits", (f
     expect([await summarizeError(retry), runCount]).toEqual(["409 answer-not-kept", 0]);
   });
 
-  it("keeps the key if the handler calls lockRoute itself and succeeds without the lock", async () => {
-    const result = await disconnectAndRetry((lock) => ({
-      work: (c) => lock(c, async () => {}).then(() => c.text("paid", 201)),
-    }));
-    expect(result).toMatchObject({ status: 201, retry: { status: 201 }, runCount: 1 });
-  });
+  it.each([201, 303, 500] as const)(
+    "keeps the key if the handler calls lockRoute itself and then returns a %i",
+    async (status) => {
+      const result = await disconnectAndRetry((lock) => ({
+        work: (c) => lock(c, async () => {}).then(() => c.text("paid", status)),
+      }));
+      expect(result).toMatchObject({ status, retry: { status }, runCount: 1 });
+    },
+  );
 });

@@ -44,16 +44,17 @@ export function isRefusalBeforeHandler(error: unknown): boolean {
   return error instanceof Refusal && refusalsBeforeHandler.has(error);
 }
 
-const contextsWithSkippedHandler = new WeakSet<Context>();
+const skipStatusByContext = new WeakMap<Context, number>();
 
 /** Like `refusalBeforeHandler`, for middleware that returns a response because the client is no longer waiting. */
 export function skipHandler(c: Context, response: Response): Response {
-  contextsWithSkippedHandler.add(c);
+  skipStatusByContext.set(c, response.status);
   return response;
 }
 
-export function isHandlerSkipped(c: Context): boolean {
-  return contextsWithSkippedHandler.has(c);
+/** Checks the response too, because a handler that calls `lockRoute` itself can ignore the result and continue. */
+export function isHandlerSkipped(c: Context, handlerResponse: Response | undefined): boolean {
+  return handlerResponse !== undefined && handlerResponse.status === skipStatusByContext.get(c);
 }
 
 /** CORS headers, as set by an outer `cors()`. Without them, browsers don't let the page read any response. */
