@@ -26,6 +26,22 @@ const CALLS: Readonly<Record<string, Send>> = {
 onEveryEngine("withdrawing a start", (f) => {
   const connect = (send = fetch) => restStore({ url: f.gateway.url, token: TOKEN, fetch: send });
 
+  it("keeps each job's only attempt if close() interrupts two starts and their withdrawals are slow", async () => {
+    const [store, link] = [connect(), new Link(() => 10)];
+    const run: Store["run"] = async (script, ...rest) => {
+      if (script.name === "finish") await sleep(3000);
+      return store.run(script, ...rest);
+    };
+    const cron = createCron({ store: link.wrapStore({ ...store, run }) });
+    const jobs = [f.name(), f.name()].map((job) => ({ job, occurrence: "first", attempts: 1 }));
+    // Each job sends a check, an acquire, and a start.
+    link.onExecuted = (requestNumber) => requestNumber === 6 && void cron.close();
+    await Promise.allSettled(jobs.map((job) => cron.run(job, () => expect.unreachable())));
+    for (const job of jobs)
+      expect(await createCron({ store }).run(job, () => {})).toMatchObject({ outcome: "ran" });
+    await cron.close();
+  });
+
   describe.each(Object.entries(CALLS))("of %s", (_, send) => {
     /** Aborts a call after its start has executed. */
     async function abortStart(store: Store, options: CallOptions = {}, onAbort = () => {}) {
@@ -68,9 +84,19 @@ onEveryEngine("withdrawing a start", (f) => {
       const { name } = await abortStart(connect(network.fetch), { ttlMs: 300_000 }, () =>
         disconnect(network),
       );
-      await sleep(120_000);
+      await sleep(60_000);
+      const countAfterOneMinute = network.requests.length;
+      await sleep(60_000);
+      expect(network.requests.length - countAfterOneMinute).toBeLessThanOrEqual(15);
       network.clear();
-      await sleep(10_000);
+      await sleep(5000);
+      await expectFirstAttempt(connect(), name);
+    });
+
+    it("frees the lock within two seconds if one request is never answered", async () => {
+      const network = faultyFetch();
+      const { name } = await abortStart(connect(network.fetch), {}, () => network.fail({ action: "hang" }));
+      await sleep(2000);
       await expectFirstAttempt(connect(), name);
     });
 

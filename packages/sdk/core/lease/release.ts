@@ -71,7 +71,7 @@ export async function releaseWithRequest(
 /** Resolves once the lease is released or expired. */
 export async function releaseInBackground(manager: LeaseManager, lease: LeaseState): Promise<void> {
   const { claim, names, ttlMs } = lease.terms;
-  const orphans = names.map((name) => ({ name, claim }));
+  const orphans = names.map((name) => ({ name, claim, replaceRelease: lease.replaceRelease }));
   manager.openReleases++;
   await manager.cleanUp.add(Math.max(lease.deadline.ms, ttlMs), orphans, createReleaseSender(manager, lease));
   manager.openReleases--;

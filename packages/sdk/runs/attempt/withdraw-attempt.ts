@@ -1,14 +1,12 @@
 import { raceTimeout, sleep } from "../../core/clock.ts";
 import { hasCode, UnacknowledgedError } from "../../core/errors.ts";
 import type { Clock, RunOptions } from "../../core/index.ts";
-import { retryTemporaryErrors } from "../../core/store/retry.ts";
+import { mayBeTemporary, retryTemporaryErrors } from "../../core/store/retry.ts";
 import type { TaskContext } from "../client-context.ts";
 import type { OutcomeRecord, SendFinish } from "./record-outcome.ts";
 
 // An attempt is withdrawn if the store may have started it but its function never ran. Otherwise, the attempt would
 // count, and the next call would mistake it for a crash.
-
-type SendWithdrawal = (options: RunOptions) => Promise<unknown>;
 
 export const WITHDRAWN_OUTCOME: OutcomeRecord = {
   state: "withdrawn",
@@ -18,8 +16,11 @@ export const WITHDRAWN_OUTCOME: OutcomeRecord = {
 };
 
 /** A withdrawal is still useful after a short lease has expired, so it's retried for at least this long. */
-const MIN_RETRY_WINDOW_MS = 30_000;
-const FIRST_RETRY_DELAY_MS = 1000;
+const QUICK_RETRY_WINDOW_MS = 30_000;
+/** Short enough to resend a lost request before `close()` stops waiting. */
+const FIRST_RETRY_MS = 1000;
+/** Withdrawals aren't batched, so in a long outage, quick retries for every failed call would flood the store. */
+const SLOW_RETRY_DELAY_MS = 4000;
 /** How long a separate withdrawal can delay the lock's release, and therefore the caller's error. */
 const MAX_RELEASE_DELAY_MS = 500;
 
@@ -34,35 +35,31 @@ export async function withdrawBeforeRelease(
 }
 
 /**
- * Resolves to the store's reply, or to `undefined` if its quota is exhausted.
+ * Retries a withdrawal until the store responds. Resolves to its reply, or to `undefined` if its quota is exhausted.
  *
  * @param ttlMs - The TTL of the lease that the withdrawal releases, or 0 for none. It's retried for at least this long.
+ * @param savesRequests - Skips the quick retries and keeps doubling the delay. A Worker gets 50 requests total, and
+ * during an outage every delivery of a job spends some of them here.
  */
-export function withdrawAttempt(
+export async function withdrawAttempt(
   clock: Clock,
   ttlMs: number,
-  sendWithdrawal: SendWithdrawal,
+  sendWithdrawal: (options: RunOptions) => Promise<unknown>,
+  savesRequests = false,
 ): Promise<unknown> {
-  const sendIgnoringQuotaError: SendWithdrawal = (options) =>
-    sendWithdrawal(options).catch((error: unknown) => {
-      if (!isQuotaExceeded(error)) throw error;
-    });
-  const retryWindowMs = Math.max(ttlMs, MIN_RETRY_WINDOW_MS);
-  return retryTemporaryErrors(clock, retryWindowMs, sendIgnoringQuotaError, { background: true });
-}
-
-/**
- * Like `withdrawAttempt`, but sends fewer requests, for jobs with a small request budget. A Worker gets 50 requests
- * total, and during an outage every delivery spends some of them here. The delay between tries doubles until the lease
- * would have expired.
- */
-export async function withdrawWithBackoff(
-  clock: Clock,
-  ttlMs: number,
-  sendWithdrawal: SendWithdrawal,
-): Promise<unknown> {
-  const retryDeadline = clock.now() + Math.max(ttlMs, MIN_RETRY_WINDOW_MS);
-  for (let delayMs = FIRST_RETRY_DELAY_MS; ; delayMs *= 2) {
+  const retryDeadline = clock.now() + Math.max(ttlMs, QUICK_RETRY_WINDOW_MS);
+  if (!savesRequests) {
+    const sendQuickly = (options: RunOptions) =>
+      sendWithdrawal({ ...options, attemptMs: FIRST_RETRY_MS }).catch((error: unknown) => {
+        if (!isQuotaExceeded(error)) throw error;
+      });
+    try {
+      return await retryTemporaryErrors(clock, QUICK_RETRY_WINDOW_MS, sendQuickly, { background: true });
+    } catch (error) {
+      if (!mayBeTemporary(error) || clock.now() >= retryDeadline) throw error;
+    }
+  }
+  for (let delayMs = FIRST_RETRY_MS; ; delayMs = savesRequests ? 2 * delayMs : SLOW_RETRY_DELAY_MS) {
     try {
       return await sendWithdrawal({ background: true, patienceMs: 0, retryWhile: () => false });
     } catch (error) {
