@@ -9,7 +9,8 @@
 --        4 "lossy" or "durable": whether a restart can lose data
 --        5 the client's proposed fencing token
 -- reply  {epoch, "granted", remaining ms, owner, now, each lock's fence ...}
---        {epoch, "held", index of the held lock, free in ms, ms since its latest grant, now}
+--        {epoch, "held", index of the held lock, free in ms, ms since its latest grant, now, holder}
+--          holder: the SHA-1 of the owner that has the vote (owners are secret), or "" during a lock-delay
 --        {epoch, "barred", ms until it can be admitted}: the server is recovering
 --        {epoch, "ended"} | {"kind", kind, capacity, index} | {"newer", index}
 --
@@ -131,4 +132,6 @@ if has_all_votes(locks) then return confirm_votes(member, locks) end
 local busy = find_busy(locks)
 if not busy then return give_votes(member, locks) end
 local free_in, granted_ago = Holders.free_in(busy), Holders.last_granted_ago(busy.record)
-return { member.epoch, 'held', busy.keys.index, free_in, granted_ago, Clock.now() }
+local holder = busy.record.holders[1]
+local holder_hash = holder and redis.sha1hex(holder.owner) or ''
+return { member.epoch, 'held', busy.keys.index, free_in, granted_ago, Clock.now(), holder_hash }

@@ -27,7 +27,8 @@ export async function acquireMajority(
   const firstVote = firstNode && (await voteCollector.request(firstNode));
   if (firstVote?.vote === "no") {
     const { blocked, freeInMs, heldForMs, serverNow } = firstVote;
-    return { status: "held", blocked, freeInMs, heldForMs, serverNow, rejectedBy: firstNode };
+    const { votes } = voteCollector;
+    return { status: "held", blocked, freeInMs, heldForMs, serverNow, rejectedBy: firstNode, votes };
   }
 
   let outcome: QuorumTryOutcome;

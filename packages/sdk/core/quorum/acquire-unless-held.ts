@@ -1,0 +1,62 @@
+import { elapsedMs, instant, sleep } from "../clock.ts";
+import type { AttemptTerms, Claim } from "../commands/acquire-attempt-fields.ts";
+import type { AcquireAllReply } from "../commands/decode-replies.ts";
+import { HoldfastError } from "../errors.ts";
+import type { RunOptions } from "../store/store.ts";
+import { acquireMajority } from "./acquire-majority.ts";
+import type { QuorumClient } from "./quorum.ts";
+import { findSplitVote, findUnchangedVote, type SplitVote } from "./split-vote.ts";
+import { chooseRetryDelayMs, createTry } from "./try-acquire.ts";
+
+/** Keeps a call within a free Worker's 50 subrequests, including withdrawals. */
+const MAX_TRIES = 5;
+
+/**
+ * Acquires all the locks or none, for a caller that gives up after `held`. A split vote is repeated, because all its
+ * callers would otherwise give up on a free lock.
+ *
+ * If missing nodes leave it unclear whether a rival won, the next try starts with a node that voted for that rival. A
+ * loser withdraws its vote, and a winner keeps it.
+ *
+ * @throws HoldfastError `unavailable` if too few nodes vote, or the vote stays split.
+ */
+export async function acquireUnlessHeld(
+  client: QuorumClient,
+  names: readonly string[],
+  claim: Claim,
+  terms: AttemptTerms,
+  options: RunOptions,
+): Promise<Exclude<AcquireAllReply, { status: "apart" }>> {
+  const { clock, nodeTimeoutMs } = client;
+  const { budgetMs = Number.POSITIVE_INFINITY, patienceMs = 0, signal } = options;
+  const startedAt = instant(clock);
+  let rival: SplitVote["possibleWinner"];
+  let unsettled = false;
+  for (let tryCount = 1; ; tryCount++) {
+    const acquireTry = createTry(client, names, claim, terms);
+    const outcome = await acquireMajority(client, acquireTry, rival?.node, tryCount, options);
+    if (outcome.status !== "held") return outcome;
+    const { rejectedBy, votes, ...busyReply } = outcome;
+    unsettled ||= busyReply.unsettled === true;
+    const retryInMs = chooseRetryDelayMs(client, busyReply, rejectedBy ? 0 : 1);
+    const heldReply = { ...busyReply, unsettled, retryInMs };
+
+    const unchangedVote = rival && findUnchangedVote(rival, votes);
+    const splitVote = unchangedVote ?? findSplitVote(client, votes, acquireTry.claim.owner);
+    rival = splitVote?.possibleWinner;
+    // A try waits at most `nodeTimeoutMs` for its votes, so a loser would have withdrawn an older one.
+    if (!splitVote || (rival && rival.heldForMs > nodeTimeoutMs)) return heldReply;
+
+    const spentMs = elapsedMs(clock, startedAt);
+    // It takes a second try to tell a possible winner from a loser, however short the budget is.
+    if (tryCount === MAX_TRIES || (tryCount > 1 && spentMs >= budgetMs)) {
+      if (unchangedVote) return heldReply;
+      throw new HoldfastError("unavailable", "no caller won a majority of the quorum's votes; retry later.");
+    }
+    // Crashed callers never withdraw their votes. If the caller has time, save the last try for when they expire.
+    const shouldAwaitExpiry =
+      !rival && tryCount === MAX_TRIES - 1 && spentMs + busyReply.freeInMs < patienceMs;
+    const backoffMs = Math.min(chooseRetryDelayMs(client, busyReply, tryCount - 1), budgetMs - spentMs);
+    await sleep(clock, backoffMs + (shouldAwaitExpiry ? busyReply.freeInMs : 0), signal);
+  }
+}

@@ -1,0 +1,147 @@
+import { describe, expect, it } from "vitest";
+import {
+  createLocks,
+  type Locks,
+  LockTimeoutError,
+  lockedIfPossible,
+  quorumStore,
+  type Store,
+} from "../../../packages/sdk/core/index.ts";
+import { createOnce } from "../../../packages/sdk/once/index.ts";
+import { captureWarnings, sleep } from "../fail-open/outage-and-outcome-helpers.ts";
+import { DOWN, UNAVAILABLE, useVirtualQuorum } from "./support/virtual-quorum.ts";
+
+const { connect, singleNode } = useVirtualQuorum();
+captureWarnings();
+
+/** The one-way latency to each node, in milliseconds. */
+type Links = readonly (number | "down")[];
+
+/** Creates a client that records the scripts it sends. */
+function connectOver(links: Links): { locks: Locks; requests: string[] } {
+  const requests: string[] = [];
+  const nodes = links.map((link, i): Store => {
+    const store = connect(link === "down" ? { [i]: DOWN } : {}, { nodeCount: 4 }).stores[i] as Store;
+    const travel = () => sleep(link === "down" ? 0 : link);
+    return {
+      async run(script, ...rest) {
+        requests.push(script.name);
+        await travel();
+        return store.run(script, ...rest).finally(travel);
+      },
+    };
+  });
+  return { locks: createLocks({ store: quorumStore(nodes) }), requests };
+}
+
+/** Leaves votes on two nodes, as two callers do if they crash during a split vote. */
+async function leaveOrphanVotes(name: string, ttlMs = 30_000): Promise<void> {
+  for (const node of [0, 1]) await singleNode(node).acquire(name, { ttlMs });
+}
+
+function nullIfHeld(error: unknown): null {
+  if (error instanceof LockTimeoutError) return null;
+  throw error;
+}
+
+const CALLS: Record<string, (locks: Locks, name: string) => Promise<unknown>> = {
+  tryAcquire: (locks, name) => locks.tryAcquire(name),
+  "unfair acquire": (locks, name) => locks.acquire(name, { waitMs: 0, fair: false }).catch(nullIfHeld),
+  acquireAll: (locks, name) => locks.acquireAll([name, `${name}-2`], { waitMs: 0 }).catch(nullIfHeld),
+};
+
+// biome-ignore format: one layout per line
+const LAYOUTS: Record<string, Links[]> = {
+  "each is closest to a different node": [[1, 20, 20], [20, 1, 20], [20, 20, 1]],
+  "a node is down": [[1, 20, "down"], [20, 1, "down"]],
+  "only the loser waits for the deciding vote": [[1, 3, 60], [50, 1, 70]],
+  "four nodes are tied": [[1, 1, 20, 20], [20, 20, 1, 1]],
+};
+
+describe.each(Object.entries(CALLS))("%s on a quorum, without waiting", (_, call) => {
+  it.each(Object.entries(LAYOUTS))("grants the lock to exactly one caller if %s", async (_, layout) => {
+    for (let round = 0; round < 10; round++) {
+      const leases = await Promise.all(layout.map((links) => call(connectOver(links).locks, `a${round}`)));
+      expect(leases.filter(Boolean)).toHaveLength(1);
+    }
+  });
+
+  it("rejects with unavailable within 40 requests if the vote stays split", async () => {
+    await leaveOrphanVotes("a");
+    const { locks, requests } = connectOver([5, 5, 5]);
+    await expect(call(locks, "a")).rejects.toMatchObject(UNAVAILABLE);
+    await locks.close();
+    expect(requests.length).toBeLessThanOrEqual(40);
+    expect((await singleNode(2).inspect("a")).holders).toEqual([]);
+  });
+});
+
+it.each<[string, Links, Links, number]>([
+  ["every node has the lease", [1, 1, 1], [1, 1, 1], 0],
+  ["a node missed the lease", [1, 1, "down"], [2, 2, 1], 0],
+  ["a node is down", [1, 1, 1], ["down", 1, 1], 0],
+  [
+    "only one reachable node has the lease, which is older than any try",
+    [1, 1, "down"],
+    ["down", 1, 1],
+    2000,
+  ],
+])("a held lock is reported in one round if %s", async (_, holderLinks, links, ageMs) => {
+  await connectOver(holderLinks).locks.acquire("a");
+  await sleep(ageMs);
+  const { locks, requests } = connectOver(links);
+  expect(await locks.tryAcquire("a")).toBeNull();
+  expect(requests.filter((script) => script !== "withdraw-vote")).toHaveLength(3);
+});
+
+it.each([100, 30_000])(
+  "a new lease is reported as held if only one reachable node has it (ttlMs: %i)",
+  async (ttlMs) => {
+    await connect({ 2: DOWN }).locks.acquire("a");
+    expect(await connectOver(["down", 20, 20]).locks.tryAcquire("a", { ttlMs })).toBeNull();
+  },
+);
+
+it("acquireAll reports a held lock even if an orphan vote for another lock hides its majority", async () => {
+  await connect({ 2: DOWN }).locks.acquire("b");
+  await singleNode(0).acquire("a");
+  await expect(connectOver([2, 2, 1]).locks.acquireAll(["a", "b"], { waitMs: 0 })).rejects.toMatchObject({
+    code: "timeout",
+  });
+});
+
+it("the loser of a vote doesn't retry, even if the winner releases immediately", async () => {
+  const winner = connectOver([1, 25, 20]).locks.tryAcquire("a");
+  const loser = connectOver([25, 1, 25]).locks.tryAcquire("a");
+  expect(await (await winner)?.release()).toBe("released");
+  expect(await loser).toBeNull();
+});
+
+it("calls that wait get the lock when orphan votes expire", async () => {
+  const { locks } = connectOver([2, 2, 1]);
+  await leaveOrphanVotes("a", 8000);
+  await (await locks.acquire("a")).release();
+  await leaveOrphanVotes("a", 8000);
+  await locks.acquireAll(["a", "b"]);
+
+  const once = createOnce({ store: connect().stores[0] as Store, locks });
+  await leaveOrphanVotes("once:key", 8000);
+  const startedAt = Date.now();
+  expect((await once("key", () => Date.now() - startedAt)).value).toBeGreaterThanOrEqual(8000);
+});
+
+it("lockedIfPossible doesn't mistake a split vote for an outage", async () => {
+  await leaveOrphanVotes("a");
+  await expect(
+    lockedIfPossible(connectOver([2, 2, 1]).locks, "a", { waitMs: 0 }, () => {}),
+  ).rejects.toMatchObject(UNAVAILABLE);
+});
+
+it("an earlier call doesn't make a free lock look held while a majority is down", async () => {
+  const { locks } = connectOver([1, "down", "down"]);
+  const earlierCall = expect(locks.acquire("a")).rejects.toMatchObject(UNAVAILABLE);
+  await sleep(2000);
+  await expect(locks.tryAcquire("a")).rejects.toMatchObject(UNAVAILABLE);
+  expect(await lockedIfPossible(locks, "a", () => "fallback")).toBe("fallback");
+  await earlierCall;
+});
