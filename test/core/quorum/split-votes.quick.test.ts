@@ -127,7 +127,7 @@ it("calls that wait get the lock when orphan votes expire", async () => {
   const once = createOnce({ store: connect().stores[0] as Store, locks });
   await leaveOrphanVotes("once:key", 8000);
   const startedAt = Date.now();
-  expect((await once("key", () => Date.now() - startedAt)).value).toBeGreaterThanOrEqual(8000);
+  expect((await once("key", () => Date.now() - startedAt)).result).toBeGreaterThanOrEqual(8000);
 });
 
 it("lockedIfPossible doesn't mistake a split vote for an outage", async () => {
