@@ -11,7 +11,7 @@ export type SendCommand = (command: readonly string[], getSignal: () => AbortSig
 /** Sends commands back to back on one connection and returns the outcome of each. */
 export type SendBatch = (
   commands: readonly (readonly string[])[],
-  getSignal: () => AbortSignal,
+  getSignal: (commandIndex: number) => AbortSignal,
 ) => Promise<readonly PromiseSettledResult<unknown>[]>;
 
 /** The store's common interface to ioredis and node-redis. */
