@@ -22,6 +22,7 @@ import { ioredisStore } from "../../../packages/sdk/stores/redis/ioredis/index.t
 import { nodeRedisStore } from "../../../packages/sdk/stores/redis/node-redis/index.ts";
 import { type Client, createClientFactory } from "../../core/replication/client-factory.ts";
 import { allJobs } from "../../cron/client-helpers.ts";
+import { startTcpProxy } from "../../support/tcp-proxy.ts";
 
 const KINDS = ["restStore", "upstashStore", "ioredisStore", "nodeRedisStore"] as const;
 
@@ -218,14 +219,15 @@ describe("Redis behind Sentinel", () => {
   const stack = new AsyncDisposableStack();
   let master: RedisServer;
   let replica: RedisServer;
+  let sentinelPort: number;
   const locks: Record<string, Locks> = {};
   const client = (kind: string) => locks[kind] as Locks;
 
   beforeAll(async () => {
     master = stack.use(await startRedisServer());
     replica = stack.use(await startRedisServer({ args: ["--replicaof", `127.0.0.1 ${master.port}`] }));
-    const port = await startSentinel(master.port, stack);
-    const sentinels = [{ host: "127.0.0.1", port }];
+    sentinelPort = await startSentinel(master.port, stack);
+    const sentinels = [{ host: "127.0.0.1", port: sentinelPort }];
 
     for (const kind of ["ioredis", "another ioredis"]) {
       const redis = new Redis({ sentinels, name: "main" });
@@ -253,6 +255,27 @@ describe("Redis behind Sentinel", () => {
     expect(next.fence).toBeGreaterThan(lease.fence);
     expect(await next.extend()).toBeGreaterThan(0);
     expect(await next.release()).toBe("released");
+  });
+
+  test("a waiter leaves no connection retrying if the sentinels are unreachable", async () => {
+    const proxy = await startTcpProxy(sentinelPort);
+    const redis = new Redis({ sentinels: [{ host: "127.0.0.1", port: proxy.port }], name: "main" });
+    redis.on("error", () => {});
+    stack.defer(() => redis.disconnect());
+    const duplicate = vi.spyOn(redis, "duplicate");
+    const locks = createLocks({ store: ioredisStore(redis) });
+    const lease = await locks.acquire(crypto.randomUUID());
+    await proxy[Symbol.asyncDispose]();
+
+    const waiting = locks.acquire(lease.name);
+    await vi.waitFor(() => expect(duplicate).toHaveBeenCalled(), 5000);
+    await lease.release();
+    await waiting;
+    await locks.close();
+    // In any other state, a connection's retry timer would keep the process alive.
+    await vi.waitFor(() => {
+      for (const { value } of duplicate.mock.results) expect(value.status).toBe("end");
+    }, 5000);
   });
 
   test("all clients can acquire locks after a failover, and fencing tokens keep increasing", async () => {
