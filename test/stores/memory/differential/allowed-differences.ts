@@ -124,6 +124,7 @@ function isDead({ sides }: LockSequenceState, { terms }: Waiter): boolean {
 /**
  * Whether a message must match in both stores. The scripts also publish `ping` to detect subscribers, and send `first`
  * to more waiters. For `first`, only the first waiter's final poll time is compared.
+ * `late-backup-waiter.test.ts` checks that both stores also notify a backup that joins late.
  */
 export function isComparedMessage(type: string | undefined): boolean {
   return type !== "first" && type !== "ping";
