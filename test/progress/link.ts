@@ -21,8 +21,7 @@ export class Link {
   }
 
   /** Connects to an HTTP server. Event streams aren't counted or delayed. */
-  wrapFetch(send: typeof fetch = fetch): typeof fetch {
-    const latencyMs = this.#pickLatencyMs();
+  wrapFetch(send: typeof fetch = fetch, latencyMs: number = this.#pickLatencyMs()): typeof fetch {
     return (url, init) =>
       /\/(subscribe|wake-ups)/.test(String(url))
         ? send(url, init)
