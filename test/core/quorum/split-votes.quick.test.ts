@@ -8,6 +8,7 @@ import {
   type Store,
 } from "../../../packages/sdk/core/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
+import { withRewrittenScripts } from "../../support/lua-script-rewriter.ts";
 import { captureWarnings, sleep } from "../fail-open/outage-and-outcome-helpers.ts";
 import { DOWN, UNAVAILABLE, useVirtualQuorum } from "./support/virtual-quorum.ts";
 
@@ -144,4 +145,12 @@ it("an earlier call doesn't make a free lock look held while a majority is down"
   await expect(locks.tryAcquire("a")).rejects.toMatchObject(UNAVAILABLE);
   expect(await lockedIfPossible(locks, "a", () => "fallback")).toBe("fallback");
   await earlierCall;
+});
+
+it("reports a held lock on servers without redis.sha1hex", async () => {
+  const hideSha1 = (source: string) => `local redis = { call = redis.call, pcall = redis.pcall }\n${source}`;
+  const nodes = connect().stores.map((store) => withRewrittenScripts(store, hideSha1));
+  const locks = createLocks({ store: quorumStore(nodes) });
+  await locks.acquire("a");
+  expect(await locks.tryAcquire("a")).toBeNull();
 });

@@ -133,5 +133,6 @@ local busy = find_busy(locks)
 if not busy then return give_votes(member, locks) end
 local free_in, granted_ago = Holders.free_in(busy), Holders.last_granted_ago(busy.record)
 local holder = busy.record.holders[1]
-local holder_hash = holder and redis.sha1hex(holder.owner) or ''
+-- Locking must work on servers without sha1hex. There, all rivals count as one holder.
+local holder_hash = holder and redis.sha1hex and redis.sha1hex(holder.owner) or ''
 return { member.epoch, 'held', busy.keys.index, free_in, granted_ago, Clock.now(), holder_hash }
