@@ -55,7 +55,7 @@ const CALLS: Record<string, (locks: Locks, name: string) => Promise<unknown>> = 
 const LAYOUTS: Record<string, Links[]> = {
   "each is closest to a different node": [[1, 20, 20], [20, 1, 20], [20, 20, 1]],
   "a node is down": [[1, 20, "down"], [20, 1, "down"]],
-  "only the loser waits for the deciding vote": [[1, 3, 60], [50, 1, 70]],
+  "only the loser waits for the deciding vote": [[1, 3, 60], [20, 1, 70]],
   "four nodes are tied": [[1, 1, 20, 20], [20, 20, 1, 1]],
 };
 
