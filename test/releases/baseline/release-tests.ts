@@ -74,7 +74,7 @@ export async function checkOutTests(commit: string, folder: string): Promise<Why
   writeFileSync(join(folder, "scripts/setup.mjs"), "");
   rmSync(join(folder, "node_modules"));
   symlinkSync(RELEASE_DEPENDENCIES_DIR, join(folder, "packages/node_modules"));
-  for (const owner of [".", "test", ...globSync("{apps,examples}/*/", { cwd: folder })]) {
+  for (const owner of [".", "test", ...globSync(["test/runtimes/", "{apps,examples}/*/"], { cwd: folder })]) {
     const libraries = join(owner, "node_modules");
     symlinkSync(join(ROOT, libraries), join(folder, libraries));
   }
