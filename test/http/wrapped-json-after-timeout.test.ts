@@ -24,9 +24,9 @@ const WRAPPERS: Readonly<Record<string, JsonWrapper>> = {
     return response;
   },
   "reads c.res.status": (c) => (user) => c.text(`user ${user.id}`, c.res.status < 400 ? 201 : 500),
-  "sets a header": (c, json) => (user, status) => {
+  "sets a header and reads it back": (c, json) => (_, status) => {
     c.header("x-api-version", "2");
-    return json(user, status);
+    return json({ id: Number(c.res.headers.get("x-api-version")) }, status);
   },
   "changes the status": (c) => (user) => c.text(`user ${user.id}`, 202),
   "sends XML": (c) => (user, status) =>
