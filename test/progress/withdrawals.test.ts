@@ -100,6 +100,24 @@ onEveryEngine("withdrawing a start", (f) => {
       await expectFirstAttempt(connect(), name);
     });
 
+    it("ends within five seconds on a slow link if the store doesn't retry", async () => {
+      const network = faultyFetch();
+      const store = restStore({
+        url: f.gateway.url,
+        token: TOKEN,
+        fetch: network.fetch,
+        retry: { retries: 0 },
+      });
+      await (await abortStart(store)).finishCleanup();
+      const slowDown = () =>
+        network.fail({ action: "delay-reply", delayMs: 1200, times: Number.POSITIVE_INFINITY });
+      const { name, finishCleanup } = await abortStart(store, {}, slowDown);
+      const startedAt = Date.now();
+      await finishCleanup();
+      expect(Date.now() - startedAt).toBeLessThan(5000);
+      await expectFirstAttempt(connect(), name);
+    });
+
     it("stops after about one TTL if the outage continues", async () => {
       const network = faultyFetch();
       const { finishCleanup } = await abortStart(connect(network.fetch), { ttlMs: 30_000 }, () =>

@@ -19,11 +19,16 @@ onEveryEngine("combining a job's script with the acquire request", (fixture) => 
     };
     const locks = createLocks({ store: skipping });
     const script = { name: "work", source: "", digest: "", keyLockingDigest: "" };
-    const taken = await tryAcquireWithPiggyback(locks, fixture.name(), {}, (...acquire) =>
-      createPiggybackRunner(skipping, "holdfast", undefined).acquire(
-        { script, keys: [], args: [] },
-        ...acquire,
-      ),
+    const taken = await tryAcquireWithPiggyback(
+      locks,
+      fixture.name(),
+      {},
+      (...acquire) =>
+        createPiggybackRunner(skipping, "holdfast", undefined).acquire(
+          { script, keys: [], args: [] },
+          ...acquire,
+        ),
+      () => false,
     );
     await locks.close();
     expect(taken).toEqual({ lease: null, work: "the result" });

@@ -111,15 +111,16 @@ export function tryAcquireWithPiggyback<T>(
   name: string,
   options: TryAcquireOptions,
   send: SendPiggybackAcquire<T>,
-  cancel?: CancelFailedAcquire,
+  cancel: CancelFailedAcquire,
 ): Promise<PiggybackAcquireResult<T>> {
   const clientContext = contextsByCloseMethod.get(close) as ClientContext;
-  const cancelFailedAcquire: CancelFailedAcquire = (error) =>
-    cancel !== undefined && !(error instanceof SkippedError) && cancel(error);
   return acquireWithPiggyback(
     clientContext,
     name,
-    { ...parseOptions(options, clientContext.defaults, false), cancelFailedAcquire },
+    {
+      ...parseOptions(options, clientContext.defaults, false),
+      cancelFailedAcquire: (error) => !(error instanceof SkippedError) && cancel(error),
+    },
     tryAcquire,
     send,
   );

@@ -50,8 +50,6 @@ export interface Leftover {
   readonly claim: Claim;
   /** The `acquire` arguments. Set if the attempt may be queued or in flight. If unset, only a lease can remain. */
   readonly asked?: { readonly target: Target; readonly terms: AttemptTerms };
-  /** @internal Set if the lease's release also does other work, which a batched request would omit. */
-  readonly replaceRelease?: unknown;
 }
 
 export interface StoreLeaseCommands extends LeaseCommands {

@@ -1,4 +1,4 @@
-import type { Emit } from "../events.ts";
+import type { Emit, Verb } from "../events.ts";
 import type { Reply, RunOptions, Script, Store } from "../store/store.ts";
 import { type AcquireArguments, encodeAcquire } from "./acquire-arguments.ts";
 import type { Claim } from "./acquire-attempt-fields.ts";
@@ -61,7 +61,7 @@ export interface PiggybackRunner {
     ...releaseArgs: ReleaseArguments
   ): Promise<PiggybackReleaseReply<Reply>>;
   /** Runs a script that cancels this acquire, and takes the same keys and arguments for the lock. */
-  cancel(piggyback: PiggybackScript, options: RunOptions, acquireArgs: AcquireArguments): Promise<true>;
+  cancel(piggyback: PiggybackScript, options: RunOptions, acquireArgs: AcquireArguments): Promise<Reply>;
 }
 
 export function createPiggybackRunner(
@@ -70,22 +70,31 @@ export function createPiggybackRunner(
   emit: Emit,
   runScript: ScriptCaller = scriptCaller(store, namespace, emit),
 ): PiggybackRunner {
+  /** `options` defaults to the acquire's. */
+  function runWithAcquireInput(
+    during: Verb,
+    { script, keys, args }: PiggybackScript,
+    options: RunOptions | undefined,
+    acquireArgs: AcquireArguments,
+  ): Promise<Reply> {
+    const input = encodeAcquire(store, namespace, ...acquireArgs);
+    const extraKeys = [...keys, ...input.keys];
+    return runScript(
+      script,
+      during,
+      [acquireArgs[0].name],
+      [...input.args, ...args],
+      options ?? input.options,
+      extraKeys,
+    );
+  }
+
   return {
-    async acquire({ script, keys, args }, ...acquireArgs) {
-      const [{ name }] = acquireArgs;
-      const acquireScriptInput = encodeAcquire(store, namespace, ...acquireArgs);
-      const extraKeys = [...keys, ...acquireScriptInput.keys];
-      const reply = await runScript(
-        script,
-        "acquire",
-        [name],
-        [...acquireScriptInput.args, ...args],
-        acquireScriptInput.options,
-        extraKeys,
-      );
+    async acquire(piggyback, ...acquireArgs) {
+      const reply = await runWithAcquireInput("acquire", piggyback, undefined, acquireArgs);
       const [lockReply = null, work = null] = decodeList(reply);
       const lock = decodeList(lockReply);
-      checkReadable(name, lock);
+      checkReadable(acquireArgs[0].name, lock);
       return { lock: lock[0] === "skipped" ? "skipped" : decodeAcquire(lock), work };
     },
     async release({ script, keys, args }, { name, fence }, { attempt, owner }, options) {
@@ -100,12 +109,6 @@ export function createPiggybackRunner(
       const [releaseReply = null, work = null] = decodeList(reply);
       return { wasHeld: decodeFlag(releaseReply), work };
     },
-    async cancel({ script, keys, args }, options, acquireArgs) {
-      const [{ name }] = acquireArgs;
-      const acquireScriptInput = encodeAcquire(store, namespace, ...acquireArgs);
-      const extraKeys = [...keys, ...acquireScriptInput.keys];
-      await runScript(script, "release", [name], [...acquireScriptInput.args, ...args], options, extraKeys);
-      return true;
-    },
+    cancel: (...cancelArgs) => runWithAcquireInput("release", ...cancelArgs),
   };
 }

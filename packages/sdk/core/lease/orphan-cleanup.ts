@@ -103,11 +103,10 @@ export function createCleanUp({
             pendingTasks.delete(task);
             resolve();
           },
-          // Tasks that share a `send` function are batched. If a task can't be, give it its own function.
-          send:
-            together && !orphans[0]?.replaceRelease
-              ? sendCleanupTasks
-              : (tasks: readonly CleanupTask[], failures) => sendCleanupTasks(tasks, failures),
+          // Tasks that share a `send` function are batched. If the store can't batch, give each task its own function.
+          send: together
+            ? sendCleanupTasks
+            : (tasks: readonly CleanupTask[], failures) => sendCleanupTasks(tasks, failures),
           orphans,
           sendAlone,
         };

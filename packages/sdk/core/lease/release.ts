@@ -11,6 +11,8 @@ import type { LeaseManager } from "./manager.ts";
  * the caller still needs the response to learn what was written.
  */
 const MIN_WRITE_TIMEOUT_MS = 5000;
+/** Short enough to resend a lost request before `close()` stops waiting. */
+const CLOSING_TIMEOUT_MS = 1000;
 
 /** @throws the store's error. If the error may be transient, the release is retried in the background. */
 export async function releaseLease(manager: LeaseManager, lease: LeaseState): Promise<ReleaseOutcome> {
@@ -71,9 +73,14 @@ export async function releaseWithRequest(
 /** Resolves once the lease is released or expired. */
 export async function releaseInBackground(manager: LeaseManager, lease: LeaseState): Promise<void> {
   const { claim, names, ttlMs } = lease.terms;
-  const orphans = names.map((name) => ({ name, claim, replaceRelease: lease.replaceRelease }));
+  const orphans = names.map((name) => ({ name, claim }));
+  const send = createReleaseSender(manager, lease);
+  const addToCleanup = () => manager.cleanUp.add(Math.max(lease.deadline.ms, ttlMs), orphans, send);
   manager.openReleases++;
-  await manager.cleanUp.add(Math.max(lease.deadline.ms, ttlMs), orphans, createReleaseSender(manager, lease));
+  // `close()` releases its leases together, and a batched request would omit a replaced release's other work.
+  if (lease.isGivenUp && lease.replaceRelease)
+    await send({ background: true, attemptMs: CLOSING_TIMEOUT_MS }).catch(addToCleanup);
+  else await addToCleanup();
   manager.openReleases--;
 }
 

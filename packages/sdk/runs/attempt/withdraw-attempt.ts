@@ -49,8 +49,10 @@ export async function withdrawAttempt(
 ): Promise<unknown> {
   const retryDeadline = clock.now() + Math.max(ttlMs, QUICK_RETRY_WINDOW_MS);
   if (!savesRequests) {
+    // The timeout grows here too, because a store with `retries: 0` never raises it.
+    let tryCount = 0;
     const sendQuickly = (options: RunOptions) =>
-      sendWithdrawal({ ...options, attemptMs: FIRST_RETRY_MS }).catch((error: unknown) => {
+      sendWithdrawal({ ...options, attemptMs: FIRST_RETRY_MS * 2 ** tryCount++ }).catch((error: unknown) => {
         if (!isQuotaExceeded(error)) throw error;
       });
     try {

@@ -57,7 +57,7 @@ export function withdrawStart(delivery: Delivery): JobOperation {
   return {
     text: `${id} withdraws its start`,
     run: async (state) =>
-      void (await state.send(({ once }) => once.withdrawStart({ task, id }, {}, acquireArgs))),
+      void (await state.send(({ once }) => once.withdrawStart({ task, id }, {}, acquireArgs).then(Boolean))),
   };
 }
 
@@ -113,6 +113,8 @@ export function withdrawJobStart(delivery: Delivery): JobOperation {
   return {
     text: `${delivery.id} withdraws its start`,
     run: async (state) =>
-      void (await state.send(({ combined }) => combined.withdrawStart(delivery, {}, acquireArgs))),
+      void (await state.send(({ combined }) =>
+        combined.withdrawStart(delivery, {}, acquireArgs).then(Boolean),
+      )),
   };
 }
