@@ -6,7 +6,7 @@ import { bundledSize } from "./bundle.ts";
 
 // `npm run check:size` measures what each import adds to an app, minified and gzipped.
 
-/** Fixed limits that aren't adjusted as sizes change. A change that would exceed one must remove something else. */
+/** If a change exceeds a limit, try to remove something else. Raise a limit only in a commit that explains why. */
 const SIZE_LIMITS = {
   '{ isFirst } from "holdfast/first"': 17_000,
   '{ createLocks } from "holdfast"': 62_500,
