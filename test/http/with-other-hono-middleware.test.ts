@@ -184,7 +184,7 @@ onEveryEngine("idempotency() and lockRoute() combined with other Hono middleware
     );
     hono.onError((error, c) => c.text(error.message, 400));
     expect(await (await send({ body: "10" })).text()).toBe("no receipt");
-    expect(await (await send({ body: "20" })).text()).toContain("Use a new key");
+    expect(await (await send({ body: "20" })).text()).toContain("If this is a new operation, use a new key.");
     expect(runs.count).toBe(1);
   });
 

@@ -215,6 +215,6 @@ function keyReusedProblem({ fingerprintHeaders, compareBody }: CheckedOptions): 
   const comparedPartsText = `${comparedParts.slice(0, -1).join(", ")} or ${comparedParts.at(-1)}`;
   return new Problem(
     "key-reused",
-    `This key was used for a request with a different ${comparedPartsText}. Use a new key.`,
+    `This key was used for a request with a different ${comparedPartsText}. If this is a new operation, use a new key.`,
   );
 }
