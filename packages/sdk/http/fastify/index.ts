@@ -35,6 +35,8 @@ interface Reply {
  * from a timeout. A `handlerTimeout` response never releases the key. After `idempotentRun(request).commit()`, nothing
  * does.
  *
+ * Over HTTP/2, retries after `timeoutMs` get a 409. They can also get one if you combine it with `handlerTimeout`.
+ *
  * @throws HoldfastError `invalid-argument` for invalid options.
  * @example
  * ```ts
