@@ -91,7 +91,8 @@ function parseWait(text: string): number {
 }
 
 export function addLeaseOptions(command: Command, helpTextNoun: string): Command {
-  const graceHelp = "time between SIGTERM and SIGKILL (default: a third of --ttl, up to 8s)";
+  const graceHelp =
+    "time between SIGTERM and SIGKILL, except for a forwarded SIGTERM (default: a third of --ttl, up to 8s)";
   return addConnectionOptions(
     command
       .addOption(
