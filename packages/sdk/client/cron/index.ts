@@ -20,9 +20,9 @@ import { beginWithFallback, finishWithFallback } from "./legacy.ts";
  * Results must fit in a 16 KiB request. Larger results aren't stored, and later deliveries only see that the run
  * succeeded.
  *
- * The API key needs `locks:acquire` for the prefix `cron:<job>` (`once:<key>` for `once`), `locks:admin` for `force`
- * and `remove`, and `locks:read` for history. `once` needs `locks:read` for `peek`, `onlyIf`, and `shareFailure`, and
- * to share a result that isn't kept.
+ * The API key needs `locks:acquire` for the prefix `cron:<job>` (`once:<key>` for `once`), and `locks:admin` for
+ * `force` and `remove`. Jobs also need `locks:read`, both to run and to read history. `once` needs `locks:read` for
+ * `peek`, `onlyIf`, and `shareFailure`, and to share a result that isn't kept.
  *
  * @throws HoldfastError `invalid-argument` if the client wasn't created by `createClient`.
  * @example
