@@ -15,9 +15,9 @@ const SCRIPT = {
 const clients = testClients();
 
 describe.each([
-  { version: 5, createClient: createClient5, sendsLate: true },
-  { version: 6, createClient: createClient6 as unknown as typeof createClient5, sendsLate: false },
-])("node-redis $version", ({ createClient, sendsLate }) => {
+  { version: 5, createClient: createClient5, sendsLateWithAcks: true },
+  { version: 6, createClient: createClient6 as unknown as typeof createClient5, sendsLateWithAcks: false },
+])("node-redis $version", ({ createClient, sendsLateWithAcks }) => {
   if (!realRedis()) return;
 
   test.each<NodeRedisStoreOptions>([{}, { acks: { replicas: 1, timeoutMs: 10, onTooFew: "warn" } }])(
@@ -38,7 +38,9 @@ describe.each([
       client.ping().then(onReply, onReply);
       await server.restart();
       await vi.waitFor(() => expect(onReply).toHaveBeenCalledWith("PONG"), 10_000);
-      expect(/cmdstat_(eval|wait)/.test(await client.info("commandstats"))).toBe(sendsLate);
+      expect(/cmdstat_(eval|wait)/.test(await client.info("commandstats"))).toBe(
+        sendsLateWithAcks && "acks" in options,
+      );
     },
   );
 });

@@ -106,6 +106,17 @@ describe("acks on a connection with concurrent callers", () => {
       ]);
     });
 
+    test("a short lease doesn't share a longer WAIT", async () => {
+      const locks = (await connect())({ timeoutMs: 2500, onTooFew: "warn" });
+      await stopReplica();
+      const leases = await Promise.all([
+        locks.tryAcquire("short", { ttlMs: 2000 }),
+        locks.tryAcquire("long"),
+      ]);
+      expect(leases).not.toContain(null);
+      expect(await countWaits()).toBeGreaterThan(1);
+    });
+
     test("no lock is granted if the replica is frozen and the connection drops before WAIT's reply", async () => {
       const locks = (await connect())();
       await locks.tryAcquire("healthy");

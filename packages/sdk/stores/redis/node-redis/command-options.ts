@@ -23,6 +23,6 @@ export function createCommandOptions(
  * Before node-redis 6.2, aborting two consecutive unsent commands corrupts the client's queue, and the app's next
  * command never gets a reply. Clients don't expose their version, so look for a command that 6.2 added.
  */
-function canAbortSafely(client: object): boolean {
+export function canAbortSafely(client: object): boolean {
   return "sDiffCard" in client;
 }

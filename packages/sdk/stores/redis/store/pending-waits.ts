@@ -5,6 +5,14 @@ const LATE_FACTOR = 1.5;
 const LATE_MARGIN_MS = 10;
 /** Limits the backlog that can build before the first WAIT of an outage is late. */
 const MAX_PENDING_WAITS = 16;
+/**
+ * From this many pending WAITs, further ones are spaced apart by a fraction of the time after which one is late. A burst
+ * would otherwise reach the limit, and later scripts would wait for most of a round trip.
+ */
+const MAX_UNSPACED_WAITS = 10;
+const SPACING_FRACTION = 1 / 20;
+/** How often a blocked queue checks whether the reply it's waiting for is lost. */
+const RECHECK_INTERVAL_MS = 100;
 /** Allows for a round trip, and for Redis checking timeouts only ten times a second. */
 const REPLY_MARGIN_MS = 500;
 
@@ -25,13 +33,18 @@ export class PendingWaits {
     this.#isConnected = isConnected;
   }
 
-  hasRoom(): boolean {
+  /** Returns 0 if a WAIT can be sent now, or else when to ask again. */
+  msUntilRoom(): number {
     const now = systemClock.now();
     // A disconnected client still has its commands, and sends them all when it reconnects.
     if (this.#isConnected()) this.#waits = this.#waits.filter(({ lostAt }) => now < lostAt);
     const [oldest] = this.#waits;
-    if (!oldest) return true;
-    return now - oldest.sentAt < this.#lateAfterMs && this.#waits.length < MAX_PENDING_WAITS;
+    const newest = this.#waits.at(-1);
+    if (!oldest || !newest) return 0;
+    if (now - oldest.sentAt >= this.#lateAfterMs || this.#waits.length >= MAX_PENDING_WAITS)
+      return RECHECK_INTERVAL_MS;
+    if (this.#waits.length < MAX_UNSPACED_WAITS) return 0;
+    return Math.max(newest.sentAt + SPACING_FRACTION * this.#lateAfterMs - now, 0);
   }
 
   /** Records a WAIT that's being sent. Call the returned function when it ends. */
