@@ -20,6 +20,7 @@ export { createCleanUp } from "./core/lease/orphan-cleanup.ts";
 export { buildLockKeys } from "./core/lock-names-and-keys.ts";
 export { parseUrl } from "./core/parse-url.ts";
 export { readVariable, variableNames } from "./core/platform-and-env.ts";
+export { SplitVoteError } from "./core/quorum/split-vote.ts";
 export { randomToken } from "./core/random-token.ts";
 export { hash, sameDigest, sha1, sha256 } from "./core/sha-hashes.ts";
 export { describeCloudflareError } from "./core/store/cloudflare-error.ts";

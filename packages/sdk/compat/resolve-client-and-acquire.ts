@@ -4,6 +4,7 @@ import { hasCode } from "../core/errors.ts";
 import type { Mutexes } from "../core/kinds/mutexes.ts";
 import type { Lease } from "../core/lease/lease.ts";
 import { WaitOutageError } from "../core/queue/outage-detector.ts";
+import { SplitVoteError } from "../core/quorum/split-vote.ts";
 import { restStore } from "../core/store/rest-store.ts";
 import type { Store } from "../core/store/store.ts";
 import { wrongClient } from "../core/store/wrong-redis-client-error.ts";
@@ -80,7 +81,8 @@ export async function tryThenWait(
   try {
     return await acquire(0);
   } catch (error) {
-    if (!hasCode(error, "timeout") || waitMs <= 0) throw error;
+    const isBusy = hasCode(error, "timeout") || error instanceof SplitVoteError;
+    if (!isBusy || waitMs <= 0) throw error;
     busyError = error;
   }
   const startedAt = systemClock.now();

@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { Lock } from "../../../packages/sdk/compat/upstash-lock/index.ts";
 import {
   createLocks,
   type Locks,
@@ -116,6 +117,27 @@ it("the loser of a vote doesn't retry, even if the winner releases immediately",
   const loser = connectOver([25, 1, 25]).locks.tryAcquire("a");
   expect(await (await winner)?.release()).toBe("released");
   expect(await loser).toBeNull();
+});
+
+it("the loser of a vote is told in one round if only a distant node shows who won", async () => {
+  const loser = connectOver([10, 1, 60]);
+  const leases = await Promise.all(
+    [connectOver([1, 10, 15]), loser].map(({ locks }) => locks.tryAcquire("a")),
+  );
+  expect(leases).toMatchObject([{ name: "a" }, null]);
+  expect(loser.requests.filter((script) => script === "vote")).toHaveLength(3);
+});
+
+it("the @upstash/lock replacement keeps retrying until orphan votes expire", async () => {
+  await leaveOrphanVotes("a", 12_000);
+  const lock = new Lock({
+    id: "a",
+    redis: connectOver([2, 2, 1]).locks,
+    retry: { attempts: 100, delay: 200 },
+  });
+  const startedAt = Date.now();
+  expect(await lock.acquire()).toBe(true);
+  expect(Date.now() - startedAt).toBeGreaterThan(11_000);
 });
 
 it("calls that wait get the lock when orphan votes expire", async () => {

@@ -13,8 +13,8 @@ import { VoteCollector, type Voter } from "./vote-collector.ts";
  *
  * @param firstNode - A node to ask first. If it rejects the try, the others are skipped, so most waiters need only one
  * request and split votes are rarer.
- * @param slowNodeWaitFactor - Multiplier for the time spent waiting for slow nodes: 1 plus the number of consecutive
- * split votes.
+ * @param slowNodeWaitFactor - Multiplier for the time spent waiting for slow nodes. For a waiting caller, it's 1 plus
+ * the number of consecutive split votes.
  */
 export async function acquireMajority(
   client: QuorumClient,

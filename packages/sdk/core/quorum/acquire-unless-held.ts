@@ -1,15 +1,16 @@
 import { elapsedMs, instant, sleep } from "../clock.ts";
 import type { AttemptTerms, Claim } from "../commands/acquire-attempt-fields.ts";
 import type { AcquireAllReply } from "../commands/decode-replies.ts";
-import { HoldfastError } from "../errors.ts";
 import type { RunOptions } from "../store/store.ts";
 import { acquireMajority } from "./acquire-majority.ts";
 import type { QuorumClient } from "./quorum.ts";
-import { findSplitVote, findUnchangedVote, type SplitVote } from "./split-vote.ts";
+import { findSplitVote, findUnchangedVote, type SplitVote, SplitVoteError } from "./split-vote.ts";
 import { chooseRetryDelayMs, createTry } from "./try-acquire.ts";
 
 /** Keeps a call within a free Worker's 50 subrequests, including withdrawals. */
 const MAX_TRIES = 5;
+/** A distant node's vote often shows that a rival won, so allow it more time than a waiting caller does. */
+const SLOW_NODE_WAIT_FACTOR = 4;
 
 /**
  * Acquires all the locks or none, for a caller that gives up after `held`. A split vote is repeated, because all its
@@ -34,7 +35,7 @@ export async function acquireUnlessHeld(
   let unsettled = false;
   for (let tryCount = 1; ; tryCount++) {
     const acquireTry = createTry(client, names, claim, terms);
-    const outcome = await acquireMajority(client, acquireTry, rival?.node, tryCount, options);
+    const outcome = await acquireMajority(client, acquireTry, rival?.node, SLOW_NODE_WAIT_FACTOR, options);
     if (outcome.status !== "held") return outcome;
     const { rejectedBy, votes, ...busyReply } = outcome;
     unsettled ||= busyReply.unsettled === true;
@@ -51,7 +52,7 @@ export async function acquireUnlessHeld(
     // It takes a second try to tell a possible winner from a loser, however short the budget is.
     if (tryCount === MAX_TRIES || (tryCount > 1 && spentMs >= budgetMs)) {
       if (unchangedVote) return heldReply;
-      throw new HoldfastError("unavailable", "no caller won a majority of the quorum's votes; retry later.");
+      throw new SplitVoteError();
     }
     // Crashed callers never withdraw their votes. If the caller has time, save the last try for when they expire.
     const shouldAwaitExpiry =

@@ -1,6 +1,6 @@
 import { systemClock } from "@holdfast/sdk";
 import type { Claim } from "@holdfast/sdk/commands";
-import { createCleanUp } from "@holdfast/sdk/internal";
+import { createCleanUp, SplitVoteError } from "@holdfast/sdk/internal";
 import type { QueuedAnswer } from "../../protocol/index.ts";
 import { displayNameFromMetadata } from "../../protocol/shared-types.ts";
 import { inBackground } from "../background-tasks.ts";
@@ -47,7 +47,9 @@ export async function acquireImmediately(
   const reply = await getOutageTracker(c.get("service"))
     .watch(() => request.tryOnce(commands, claim, runOptions))
     .catch((error) => {
-      if (sendCount > 0) void cancelLater();
+      // A client that knows the attempt ID retries a split vote with it.
+      const willBeRetried = error instanceof SplitVoteError && hasAttemptId(c, body);
+      if (sendCount > 0 && !willBeRetried) void cancelLater();
       throw error;
     });
   // On a quorum, an inQueue client retries with the same attempt, so the attempt must stay alive.
