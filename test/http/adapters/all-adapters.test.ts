@@ -244,4 +244,17 @@ describe.each(Object.entries(SERVERS))("an idempotent route in %s", (form, start
       await page.getByText("Thank you for order 1.").waitFor();
       expect(item.orders).toBe(1);
     });
+
+  if (form === "Next.js")
+    it("places a new order when a Server Action's form is changed after going back in Chromium", async () => {
+      const [book, lamp] = [shop.add(), shop.add()];
+      const { page } = await openForm(`${url}/buy?item=${book.name}`);
+      await page.getByRole("button").click();
+      await page.getByText("Thank you").waitFor();
+      await page.goBack();
+      await page.getByRole("textbox").fill(lamp.name);
+      await page.getByRole("button").click();
+      await page.getByText("Thank you").waitFor();
+      expect([book.orders, lamp.orders]).toEqual([1, 1]);
+    });
 });
