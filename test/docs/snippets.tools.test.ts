@@ -96,11 +96,17 @@ const OPTIONS = {
   ai: { ...BUNDLED, types: ["node"], lib: [...LIB, "DOM"], skipLibCheck: true },
 };
 
-/** What SvelteKit and Nuxt generate in a reader's project. */
+/** What SvelteKit and Nuxt provide in a reader's project. */
 const GENERATED_TYPES = `declare module "$app/env/private" {
   export const UPSTASH_REDIS_REST_URL: string | undefined;
 }
-declare function defineEventHandler<Result>(handler: () => Result): () => Result;
+declare module "@sveltejs/kit" {
+  export interface RequestEvent { request: Request }
+  export function fail<Data>(status: number, data: Data): { status: number; data: Data };
+  export function redirect(status: number, location: string): never;
+}
+declare function defineEventHandler<Result>(handler: (event: object) => Result): (event: object) => Result;
+declare function readBody(event: object): Promise<any>;
 `;
 
 const checkedImports = new Set<string>();

@@ -68,7 +68,9 @@ async function beginDay({ gateway }: Fixture, row: RecipeSpec, run: Run): Promis
   for (const name of URLS) vi.stubEnv(name, PROVIDER_URL);
   for (const name of SECRETS) vi.stubEnv(name, SECRET);
   let reports = "";
-  const report = (...parts: unknown[]) => (reports += format(...parts));
+  const report = (...parts: unknown[]) => {
+    reports += format(...parts);
+  };
   for (const level of ["log", "info"] as const) vi.spyOn(console, level).mockImplementation(() => {});
   for (const level of ["warn", "error"] as const) vi.spyOn(console, level).mockImplementation(report);
   onTestFailed(() => console.error(reports));

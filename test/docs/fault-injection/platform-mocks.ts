@@ -5,6 +5,7 @@ import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
 import * as standalone from "../../../packages/sdk/standalone/index.ts";
 import type { RecipeEnvironment, RecipeExports } from "./load-recipe.ts";
 import { callProvider, sleep, work, workWithStatusCode } from "./mock-external-service.ts";
+import { SvelteKitRedirect } from "./simulated-callers.ts";
 import type { Shutdown } from "./simulated-shutdown.ts";
 
 const require = createRequire(import.meta.url);
@@ -80,7 +81,13 @@ export function mockEnvironment(
       "cloudflare:workers": { env, waitUntil: noop, WorkflowEntrypoint: class {} },
       "$app/env/private": env,
       "astro:env/server": { getSecret: (name: string) => env[name] },
-      "@sveltejs/kit": { json: Response.json },
+      "@sveltejs/kit": {
+        json: Response.json,
+        fail: (status: number, data: unknown) => ({ status, data }),
+        redirect(status: number, location: string) {
+          throw new SvelteKitRedirect(status, location);
+        },
+      },
       "next/navigation": { redirect: noop },
       "next/server": { connection: noop, after: register },
       "@nestjs/schedule": { Cron: () => noop, CronExpression: { EVERY_DAY_AT_3AM: "0 03 * * *" } },
@@ -109,6 +116,9 @@ export function mockEnvironment(
       },
       navigator: {},
       defineEventHandler: identity,
+      // Like h3 1, this never settles if the client has already disconnected.
+      readBody: ({ request }: { request: Request }) =>
+        request.signal.aborted ? new Promise(noop) : request.json(),
       // Names that fragments expect their page or the reader to define.
       idempotent: standalone.idempotent,
       idempotentRun: standalone.idempotentRun,

@@ -28,6 +28,7 @@ import {
   runWorkflow,
   scheduledAt,
   sendChatMessage,
+  submitToFormAction,
 } from "./simulated-callers.ts";
 
 /** A recipe's guarantees. Only set a flag or skip a fault if the recipe's page documents that behavior. */
@@ -181,11 +182,12 @@ export const RECIPES: Readonly<Record<string, RecipeSpec>> = {
   "netlify-send-digest": job((app) => app.default()),
   "netlify-send-reminders": job(invokeLambda, edit("0 9 * * *", DAILY_CRON)),
   "next": serialized(post, workInLeaseCallback),
-  "nuxt": serialized((app) => app.default(), workInLeaseCallback),
+  "nuxt": serialized(callWithEvent("default"), workInLeaseCallback),
   "react-publish": serialized((app) => app.publish("42"), insertWorkInto("async (lease) =>")),
   "supabase-create-locks": serialized(callRegisteredHandler, workInLeaseCallback),
   "supabase-create-once": once(callRegisteredHandler),
   "supabase-create-cron": job(callRegisteredHandler),
+  "sveltekit-form-action": once((app, caller) => submitToFormAction(app, caller.form()), workInAsyncBlock, requiresId),
   "sveltekit-post": serialized(post, workInLeaseCallback),
 
   "cron-fire": job((app) => app.fire(), workInAsyncBlock, skipsDuplicates),

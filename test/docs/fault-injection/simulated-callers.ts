@@ -104,6 +104,24 @@ export const callWithEvent =
   (app, caller) =>
     app[name]({ request: caller.request(), locals: { user: { id: "ann" } } });
 
+/** What SvelteKit's `redirect()` throws. */
+export class SvelteKitRedirect {
+  readonly status: number;
+  readonly location: string;
+
+  constructor(status: number, location: string) {
+    this.status = status;
+    this.location = location;
+  }
+}
+
+/** Resolves to a SvelteKit action's result or redirect. */
+export const submitToFormAction = (app: RecipeExports, request: Request) =>
+  app.actions.default({ request }).catch((thrown: unknown) => {
+    if (thrown instanceof SvelteKitRedirect) return thrown;
+    throw thrown;
+  });
+
 export const callHonoApp =
   (path: string, init?: RequestInit): Call =>
   ({ app }, caller) =>
