@@ -1,0 +1,111 @@
+import { afterEach, describe, expect, it, vi } from "vitest";
+import { gate } from "../support/event-order.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { loadRecipe } from "./fault-injection/load-recipe.ts";
+import { mockEnvironment } from "./fault-injection/platform-mocks.ts";
+import { RECIPES, type RecipeSpec } from "./fault-injection/recipe-guarantees.ts";
+import { Caller, submitToFormAction } from "./fault-injection/simulated-callers.ts";
+import { Shutdown } from "./fault-injection/simulated-shutdown.ts";
+
+// Cases that the shared faults don't cover for the Next.js, SvelteKit, and Nuxt samples. The frameworks are mocked.
+
+const load = (id: string) => loadRecipe(id, RECIPES[id] as RecipeSpec);
+const samples = {
+  guide: await load("double-click-create-once"),
+  example: await load("examples/next/app/buy/page.tsx"),
+  svelteKit: await load("sveltekit-form-action"),
+  nuxt: await load("nuxt"),
+};
+
+const formRequest = (key: string, item: string) =>
+  new Request("https://shop.test/buy", { method: "POST", body: new URLSearchParams({ key, item }) });
+
+onEveryEngine("framework samples", (f) => {
+  afterEach(() => {
+    vi.unstubAllEnvs();
+    vi.restoreAllMocks();
+  });
+
+  async function start(name: keyof typeof samples) {
+    vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
+    vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
+    const work = vi.fn(async () => {});
+    const { modules, globals } = mockEnvironment(() => {}, new Shutdown());
+    const fetch = () => work().then(() => new Response("1"));
+    const console = { log() {}, error() {} };
+    const app = await samples[name]({ modules, globals: { ...globals, work, fetch, console } });
+    // Don't count the orders from the guide's demo.
+    work.mockClear();
+    return { app, work, key: crypto.randomUUID() };
+  }
+
+  describe.each(["guide", "example"] as const)("the %s's Server Action", (name) => {
+    it("places one order per item if a changed form reuses its key", async () => {
+      const { app, work, key } = await start(name);
+      const totals = [];
+      for (const item of ["book", "book", "lamp", "lamp", "long description ".repeat(100)]) {
+        await app.buy(await formRequest(key, item).formData());
+        totals.push(work.mock.calls.length);
+      }
+      expect(totals).toEqual([1, 1, 2, 2, 3]);
+    });
+
+    it("places no order until the form has an item", async () => {
+      const { app, work, key } = await start(name);
+      await expect(app.buy(await formRequest(key, "").formData())).rejects.toThrow("no item");
+      await app.buy(await formRequest(key, "book").formData());
+      expect(work).toHaveBeenCalledOnce();
+    });
+  });
+
+  describe("the SvelteKit action", () => {
+    const redirectTo = (order: number) => ({ status: 303, location: `/orders/${order}` });
+    async function openForm() {
+      const { app, work } = await start("svelteKit");
+      const { key } = app.load();
+      return { work, key, submit: (item: string) => submitToFormAction(app, formRequest(key, item)) };
+    }
+
+    it("redirects to the same order after a double-click", async () => {
+      const { submit } = await openForm();
+      expect(await Promise.all([submit("book"), submit("book")])).toEqual([redirectTo(1), redirectTo(1)]);
+    });
+
+    it("places a new order if a changed form reuses its key", async () => {
+      const { submit } = await openForm();
+      expect([await submit("book"), await submit("lamp")]).toEqual([redirectTo(1), redirectTo(2)]);
+    });
+
+    it("returns 400 until the item is valid", async () => {
+      const { submit, key } = await openForm();
+      expect(await submit("boko")).toMatchObject({ status: 400, data: { key } });
+      expect(await submit("book")).toEqual(redirectTo(1));
+    });
+
+    it("returns 503 with the same key and allows a retry if the order fails", async () => {
+      const { submit, key, work } = await openForm();
+      work.mockRejectedValueOnce(new Error("The shop is down."));
+      expect(await submit("book")).toMatchObject({ status: 503, data: { key } });
+      expect(await submit("book")).toEqual(redirectTo(1));
+    });
+  });
+
+  it("the Nuxt route releases the lock if a client disconnects while waiting for it", async () => {
+    const { app, work } = await start("nuxt");
+    const pay = (caller = new Caller()) =>
+      app.default({ request: caller.request("/api/pay", { body: '{"amount":5}' }) });
+    const [started, finished] = [gate(), gate()];
+    work.mockImplementationOnce(async () => {
+      started.open();
+      await finished.opened;
+    });
+    const holder = pay();
+    await started.opened;
+    const caller = new Caller();
+    const waiter = pay(caller);
+    caller.disconnect();
+    finished.open();
+    await Promise.all([holder, waiter]);
+    expect(await pay()).toContain("paying 5");
+  });
+});
