@@ -23,7 +23,8 @@ const ACQUIRE_AND_BEGIN_ARG_COUNT = 11;
 const FINISH_AND_RELEASE_ARG_COUNT = 12;
 const ACQUIRE_AND_BEGIN_JOB_ARG_COUNT = 25;
 const FINISH_AND_RELEASE_JOB_ARG_COUNT = 13;
-const WITHDRAW_JOB_START_ARG_COUNT = 3;
+const WITHDRAW_JOB_START_ARG_COUNT = 8;
+const WITHDRAW_START_ARG_COUNT = 6;
 const KEYS_PER_LOCK = 5;
 
 /** Returns `undefined` for a command that neither begins nor finishes an attempt. */
@@ -49,7 +50,9 @@ export function parseTaskRequest(command: readonly string[]): TaskRequest | unde
   // The finish arguments follow the lease arguments.
   if (hasLock && args.length === FINISH_AND_RELEASE_JOB_ARG_COUNT)
     return withOutcome(args.slice(-FINISH_ARG_COUNT));
-  if (args.length === WITHDRAW_JOB_START_ARG_COUNT) return { ...request, withdrawnCall: String(args[0]) };
+  if (hasLock && args.length === WITHDRAW_START_ARG_COUNT) return undefined;
+  // The call ID follows the five acquire arguments.
+  if (args.length === WITHDRAW_JOB_START_ARG_COUNT) return { ...request, withdrawnCall: String(args[5]) };
   if (hasLock && args.length === FINISH_AND_RELEASE_ARG_COUNT) {
     const [, , fence, state = ""] = args;
     return { ...request, outcome: { run: `${fence}.1`, state } };

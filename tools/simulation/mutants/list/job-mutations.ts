@@ -14,8 +14,8 @@ export const JOB_MUTATIONS: MutationsByFile = {
   "cron/job/lock-and-start-together.ts": {
     "only-attempt-carried": {
       description: "A job's only attempt begins with its first request, whose reply may be lost.",
-      find: "taskPlan.params.attempts === 1",
-      replace: "taskPlan.params.attempts < 0",
+      find: "taskPlan.params.attempts !== 1",
+      replace: "taskPlan.params.attempts >= 0",
       primitive: "cron",
       seed: 1,
     },
