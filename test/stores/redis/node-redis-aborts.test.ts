@@ -1,3 +1,4 @@
+import { setImmediate as nextTurn } from "node:timers/promises";
 import { createClient as createClient5 } from "redis";
 import { createClient as createClient6 } from "redis-6";
 import { describe, expect, test, vi } from "vitest";
@@ -11,6 +12,12 @@ const SCRIPT = {
   digest: "e0e1f9fabfc9d4800c877a703b823ac0578ff8db",
   keyLockingDigest: "",
   acknowledged: () => true,
+};
+const INCREMENT = {
+  ...SCRIPT,
+  name: "increment",
+  source: "return redis.call('INCR', KEYS[1])",
+  digest: "61636018f4e6b5817b89791bbed242f93fa089e3",
 };
 const clients = testClients();
 
@@ -40,6 +47,57 @@ describe.each([
       await vi.waitFor(() => expect(onReply).toHaveBeenCalledWith("PONG"), 10_000);
       expect(/cmdstat_(eval|wait)/.test(await client.info("commandstats"))).toBe(
         sendsLateWithAcks && "acks" in options,
+      );
+    },
+  );
+
+  test("sends the scripts of all its stores in order on reconnecting, even if the app closes it promptly", async () => {
+    await using server = await startRedisServer();
+    const client = createClient({ url: server.url, socket: { reconnectStrategy: () => 20 } });
+    await client.on("error", () => {}).connect();
+    await client.scriptLoad(INCREMENT.source);
+    // Closing the port refuses new connections, but keeps the script cache and this connection.
+    const admin = clients.ioredis(server);
+    await admin.config("SET", "port", "0");
+    await admin.client("KILL", "TYPE", "normal");
+    await vi.waitUntil(() => !client.isReady, 5000);
+
+    const counts: Promise<unknown>[] = [];
+    for (let i = 0; i < 30; i++) {
+      counts.push(nodeRedisStore(client, { timeoutMs: 20_000 }).run(INCREMENT, ["count"], []));
+      await nextTurn();
+    }
+    const closed = client.ping().then(() => client.close());
+    const [replies] = await Promise.all([
+      Promise.all(counts),
+      admin.config("SET", "port", server.port),
+      closed,
+    ]);
+    expect(replies).toEqual(counts.map((_, i) => i + 1));
+    expect(client.listenerCount("connect")).toBe(0);
+  });
+
+  test.each(["is destroyed", "stops reconnecting"])(
+    "rejects a queued script if the client %s",
+    async (ending) => {
+      await using server = await startRedisServer();
+      let shouldReconnect = true;
+      const client = createClient({
+        url: server.url,
+        socket: { reconnectStrategy: () => shouldReconnect && 20 },
+      });
+      await client.on("error", () => {}).connect();
+      await server.kill();
+      await vi.waitUntil(() => !client.isReady, 5000);
+
+      const onSettled = vi.fn();
+      nodeRedisStore(client, { timeoutMs: 20_000 }).run(SCRIPT, [], []).then(onSettled, onSettled);
+      await nextTurn();
+      if (ending === "is destroyed") client.destroy();
+      else shouldReconnect = false;
+      await vi.waitFor(
+        () => expect(onSettled).toHaveBeenCalledWith(expect.objectContaining({ code: "invalid-argument" })),
+        5000,
       );
     },
   );
