@@ -117,6 +117,20 @@ describe("acks on a connection with concurrent callers", () => {
       expect(await countWaits()).toBeGreaterThan(1);
     });
 
+    test("short leases don't queue up WAITs behind a long one", async () => {
+      const locks = (await connect())({ timeoutMs: 2500, onTooFew: "warn" });
+      await stopReplica();
+      const onGranted = vi.fn();
+      const longCall = locks.tryAcquire("long").finally(onGranted);
+      await untilStored("long");
+      for (let i = 0; onGranted.mock.calls.length === 0; i++)
+        await locks.tryAcquire(`short-${i}`, { ttlMs: 200 }).catch(() => null);
+      expect(await longCall).not.toBeNull();
+      // This reply comes after every WAIT that was sent.
+      await locks.inspect("long");
+      expect(await countWaits()).toBeLessThanOrEqual(3);
+    });
+
     test("no lock is granted if the replica is frozen and the connection drops before WAIT's reply", async () => {
       const locks = (await connect())();
       await locks.tryAcquire("healthy");

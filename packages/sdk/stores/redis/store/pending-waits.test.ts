@@ -9,7 +9,7 @@ it("never delays a steady stream of scripts by more than a tenth of a healthy ro
   const endBySendTime = new Map<number, (wasAcknowledged: boolean) => void>();
   for (; now < 20 * roundTripMs; now++) {
     endBySendTime.get(now - roundTripMs)?.(true);
-    if (pendingWaits.msUntilRoom() === 0) endBySendTime.set(now, pendingWaits.add(1000));
+    if (pendingWaits.msUntilRoom() === 0) endBySendTime.set(now, pendingWaits.add([1000]));
   }
   const steadySendTimes = [...endBySendTime.keys()].filter((time) => time > 10 * roundTripMs);
   const gapsMs = steadySendTimes.slice(1).map((time, i) => time - (steadySendTimes[i] ?? 0));

@@ -13,11 +13,13 @@ const MAX_UNSPACED_WAITS = 10;
 const SPACING_FRACTION = 1 / 20;
 /** How often a blocked queue checks whether the reply it's waiting for is lost. */
 const RECHECK_INTERVAL_MS = 100;
-/** Allows for a round trip, and for Redis checking timeouts only ten times a second. */
-const REPLY_MARGIN_MS = 500;
+/** Redis checks timeouts only this often. */
+const REDIS_TICK_MS = 100;
+const ROUND_TRIP_MARGIN_MS = 400;
 
 interface PendingWait {
   readonly sentAt: number;
+  readonly maxBlockMs: number;
   /** When to assume that the reply is lost. Some client options leave a command unsettled after a reconnect. */
   readonly lostAt: number;
 }
@@ -47,13 +49,14 @@ export class PendingWaits {
     return Math.max(newest.sentAt + SPACING_FRACTION * this.#lateAfterMs - now, 0);
   }
 
-  /** Records a WAIT that's being sent. Call the returned function when it ends. */
-  add(timeoutMs: number): (wasAcknowledged: boolean) => void {
+  /** Records WAITs that are being sent together, which count as one. Call the returned function when they end. */
+  add(timeoutsMs: readonly number[]): (wasAcknowledged: boolean) => void {
     const sentAt = systemClock.now();
-    const countAhead = this.#waits.length;
     // Only such a WAIT shows how long a healthy one takes. Otherwise, a growing backlog would look healthy.
-    const startsImmediately = countAhead === 0 && this.#isConnected();
-    const wait = { sentAt, lostAt: sentAt + (countAhead + 1) * timeoutMs + REPLY_MARGIN_MS };
+    const startsImmediately = this.#waits.length === 0 && this.#isConnected();
+    const backlogMs = this.#waits.reduce((sum, wait) => sum + wait.maxBlockMs, 0);
+    const maxBlockMs = timeoutsMs.reduce((sum, timeoutMs) => sum + timeoutMs + REDIS_TICK_MS, 0);
+    const wait = { sentAt, maxBlockMs, lostAt: sentAt + backlogMs + maxBlockMs + ROUND_TRIP_MARGIN_MS };
     this.#waits.push(wait);
     return (wasAcknowledged) => {
       this.#waits = this.#waits.filter((other) => other !== wait);
