@@ -1,6 +1,5 @@
 import type { Store } from "../../packages/sdk/core/index.ts";
-
-export const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
 
 /**
  * One caller's network. Requests can overtake each other, as on separate connections, and a request that was sent still

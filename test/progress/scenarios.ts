@@ -1,8 +1,9 @@
 import { describe, expect, it, vi } from "vitest";
 import { createRandom } from "../../packages/dev/testing/seeded-random.ts";
+import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
 import { PROPERTY_SEED } from "../support/property-seed.ts";
 import { CALLS, type Call, type Clients, type Work } from "./calls.ts";
-import { Link, sleep } from "./link.ts";
+import { Link } from "./link.ts";
 
 // If a function never started, a retry can run it. Tests of "at most once" also pass when nothing runs, so these check
 // that the work does run.

@@ -4,9 +4,10 @@ import { restStore, type Store } from "../../packages/sdk/core/index.ts";
 import { createCron, createOnce, type OnceOptions } from "../../packages/sdk/cron/index.ts";
 import type { CommandCallScript } from "../../packages/sdk/stores/memory/client/send-command.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
+import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
 import { disconnect, onEveryEngine, TOKEN } from "../support/fixture.ts";
 import type { Work } from "./calls.ts";
-import { Link, sleep } from "./link.ts";
+import { Link } from "./link.ts";
 
 type CallOptions = Pick<OnceOptions, "signal" | "ttlMs">;
 type WaitUntil = (work: Promise<unknown>) => void;
