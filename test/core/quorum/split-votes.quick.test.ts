@@ -20,16 +20,20 @@ captureWarnings();
 type Links = readonly (number | "down")[];
 
 /** Creates a client that records the scripts it sends. */
-function connectOver(links: Links): { locks: Locks; requests: string[] } {
+function connectOver(
+  links: Links,
+  extraDelayMs: (script: string, node: number) => { request?: number; reply?: number } = () => ({}),
+): { locks: Locks; requests: string[] } {
   const requests: string[] = [];
   const nodes = links.map((link, i): Store => {
     const store = connect(link === "down" ? { [i]: DOWN } : {}, { nodeCount: 4 }).stores[i] as Store;
-    const travel = () => sleep(link === "down" ? 0 : link);
+    const travel = (extraMs = 0) => sleep(link === "down" ? 0 : link + extraMs);
     return {
       async run(script, ...rest) {
         requests.push(script.name);
-        await travel();
-        return store.run(script, ...rest).finally(travel);
+        const { request, reply } = extraDelayMs(script.name, i);
+        await travel(request);
+        return store.run(script, ...rest).finally(() => travel(reply));
       },
     };
   });
@@ -82,6 +86,7 @@ it.each<[string, Links, Links, number]>([
   ["every node has the lease", [1, 1, 1], [1, 1, 1], 0],
   ["a node missed the lease", [1, 1, "down"], [2, 2, 1], 0],
   ["a node is down", [1, 1, 1], ["down", 1, 1], 0],
+  ["a node is down and another is slow", [1, 1, 1], ["down", 1, 400], 0],
   [
     "only one reachable node has the lease, which is older than any try",
     [1, 1, "down"],
@@ -126,6 +131,29 @@ it("the loser of a vote is told in one round if only a distant node shows who wo
   );
   expect(leases).toMatchObject([{ name: "a" }, null]);
   expect(loser.requests.filter((script) => script === "vote")).toHaveLength(3);
+});
+
+describe("with a node down, two callers don't both report a free lock as held", () => {
+  const layout: Links[] = [
+    [1, 20, "down"],
+    [20, 1, "down"],
+  ];
+
+  it("if each one's own vote is the last to reach it", async () => {
+    const clients = layout.map((links, i) =>
+      connectOver(links, (_, node) => ({ reply: node === i ? 800 : 0 })),
+    );
+    const outcomes = await Promise.allSettled(clients.map(({ locks }) => locks.tryAcquire("a")));
+    expect(outcomes).not.toMatchObject([{ value: null }, { value: null }]);
+  });
+
+  it("if their votes are older than the node timeout before they're withdrawn", async () => {
+    const clients = layout.map((links) =>
+      connectOver(links, (script) => (script === "vote" ? { reply: 150 } : { request: 950 })),
+    );
+    const outcomes = await Promise.allSettled(clients.map(({ locks }) => locks.tryAcquire("a")));
+    expect(outcomes).not.toMatchObject([{ value: null }, { value: null }]);
+  });
 });
 
 it("the @upstash/lock replacement keeps retrying until orphan votes expire", async () => {

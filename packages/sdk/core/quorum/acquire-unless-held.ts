@@ -43,10 +43,12 @@ export async function acquireUnlessHeld(
     const heldReply = { ...busyReply, unsettled, retryInMs };
 
     const unchangedVote = rival && findUnchangedVote(rival, votes);
-    const splitVote = unchangedVote ?? findSplitVote(client, votes, acquireTry.claim.owner);
+    const splitVote = unchangedVote ?? findSplitVote(client, outcome, acquireTry.claim.owner);
     rival = splitVote?.possibleWinner;
-    // A try waits at most `nodeTimeoutMs` for its votes, so a loser would have withdrawn an older one.
-    if (!splitVote || (rival && rival.heldForMs > nodeTimeoutMs)) return heldReply;
+    if (!splitVote) return heldReply;
+    // A try waits at most `nodeTimeoutMs` for its votes, so an older vote belongs to a winner. After a split, though, it
+    // could belong to a loser whose withdrawal is slow.
+    if (tryCount === 1 && rival && rival.heldForMs > nodeTimeoutMs) return heldReply;
 
     const spentMs = elapsedMs(clock, startedAt);
     // It takes a second try to tell a possible winner from a loser, however short the budget is.

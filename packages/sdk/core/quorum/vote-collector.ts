@@ -5,6 +5,7 @@ import { checkDistinctNodes } from "./node-errors.ts";
 import { PendingRequests } from "./pending-requests.ts";
 import type { QuorumClient, QuorumNode } from "./quorum.ts";
 import { createRequestRound, type RequestRound } from "./send-to-nodes.ts";
+import { canMajorityVote } from "./split-vote.ts";
 import {
   type QuorumAcquireTry,
   raiseFencingTokens,
@@ -167,7 +168,10 @@ export class VoteCollector {
     const { majority, nodes } = this.#client;
     const votes = [...this.votes.values()].map(({ vote }) => vote);
     const hasRejection = votes.includes("no");
-    if (!this.#canWinMajority()) {
+    const voteCount = votes.filter((vote) => vote === "yes" || vote === "no").length;
+    // A minority's votes can't tell a held lock from a split vote, so even a try that has lost needs more.
+    const needsMoreVotes = hasRejection && voteCount < majority && canMajorityVote(this.#client, this.votes);
+    if (!this.#canWinMajority() && !needsMoreVotes) {
       // This try has lost. After a "no" or "ended" vote, wait briefly for the remaining responses, because every node
       // that hasn't responded must be sent a withdrawal. With no such vote, errors caused the loss, so report them
       // immediately.
