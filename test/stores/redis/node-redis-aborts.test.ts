@@ -59,7 +59,7 @@ describe.each([
     // Closing the port refuses new connections, but keeps the script cache and this connection.
     const admin = clients.ioredis(server);
     await admin.config("SET", "port", "0");
-    await admin.client("KILL", "TYPE", "normal");
+    await admin.call("CLIENT", "KILL", "TYPE", "NORMAL");
     await vi.waitUntil(() => !client.isReady, 5000);
 
     const counts: Promise<unknown>[] = [];
