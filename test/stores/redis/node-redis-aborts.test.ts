@@ -22,9 +22,9 @@ const INCREMENT = {
 const clients = testClients();
 
 describe.each([
-  { version: 5, createClient: createClient5, sendsLateWithAcks: true },
-  { version: 6, createClient: createClient6 as unknown as typeof createClient5, sendsLateWithAcks: false },
-])("node-redis $version", ({ createClient, sendsLateWithAcks }) => {
+  { version: 5, createClient: createClient5 },
+  { version: 6, createClient: createClient6 as unknown as typeof createClient5 },
+])("node-redis $version", ({ createClient }) => {
   if (!realRedis()) return;
 
   test.each<NodeRedisStoreOptions>([{}, { acks: { replicas: 1, timeoutMs: 10, onTooFew: "warn" } }])(
@@ -45,9 +45,7 @@ describe.each([
       client.ping().then(onReply, onReply);
       await server.restart();
       await vi.waitFor(() => expect(onReply).toHaveBeenCalledWith("PONG"), 10_000);
-      expect(/cmdstat_(eval|wait)/.test(await client.info("commandstats"))).toBe(
-        sendsLateWithAcks && "acks" in options,
-      );
+      expect(await client.info("commandstats")).not.toMatch(/cmdstat_(eval|wait)/);
     },
   );
 
@@ -67,6 +65,8 @@ describe.each([
       counts.push(nodeRedisStore(client, { timeoutMs: 20_000 }).run(INCREMENT, ["count"], []));
       await nextTurn();
     }
+    const acks = { replicas: 1, timeoutMs: 10, onTooFew: "warn" } as const;
+    counts.push(nodeRedisStore(client, { timeoutMs: 20_000, acks }).run(INCREMENT, ["count"], []));
     const closed = client.ping().then(() => client.close());
     const [replies] = await Promise.all([
       Promise.all(counts),

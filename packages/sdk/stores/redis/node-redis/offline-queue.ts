@@ -1,5 +1,3 @@
-import type { SendCommand } from "../store/client-connection.ts";
-
 export interface ReconnectingClient {
   readonly isOpen: boolean;
   readonly isReady: boolean;
@@ -8,6 +6,9 @@ export interface ReconnectingClient {
   on(event: string, listener: (...args: never[]) => void): unknown;
   off(event: string, listener: () => void): unknown;
 }
+
+/** Sends a command or a batch. */
+type Send<Command, GetSignal, Reply> = (command: Command, getSignal: GetSignal) => Promise<Reply>;
 
 /** Resolves when the client connects or closes, or the signal aborts. Callers resume in the order they arrived. */
 type WaitInQueue = (signal: AbortSignal) => Promise<void>;
@@ -18,13 +19,16 @@ const queuesByClient = new WeakMap<object, WaitInQueue>();
  * Holds commands back while the client connects, and drops those that time out. They would pile up in the client's own
  * queue if it can't abort them.
  */
-export function withOfflineQueue(client: ReconnectingClient, send: SendCommand): SendCommand {
+export function withOfflineQueue<Command, GetSignal extends (index: number) => AbortSignal, Reply>(
+  client: ReconnectingClient,
+  send: Send<Command, GetSignal, Reply>,
+): Send<Command, GetSignal, Reply> {
   const key = client._events ?? client;
   const waitInQueue = queuesByClient.get(key) ?? createQueue(client);
   queuesByClient.set(key, waitInQueue);
   return async (command, getSignal) => {
     if (client.isOpen && !client.isReady) {
-      const signal = getSignal();
+      const signal = getSignal(0);
       if (!signal.aborted) await waitInQueue(signal);
       signal.throwIfAborted();
     }
