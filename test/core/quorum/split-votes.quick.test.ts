@@ -13,7 +13,7 @@ import { withRewrittenScripts } from "../../support/lua-script-rewriter.ts";
 import { captureWarnings, sleep } from "../fail-open/outage-and-outcome-helpers.ts";
 import { DOWN, UNAVAILABLE, useVirtualQuorum } from "./support/virtual-quorum.ts";
 
-const { connect, singleNode } = useVirtualQuorum();
+const { connect, nodes: servers, singleNode } = useVirtualQuorum();
 captureWarnings();
 
 /** The one-way latency to each node, in milliseconds. */
@@ -115,6 +115,24 @@ it("acquireAll reports a held lock even if an orphan vote for another lock hides
   await expect(connectOver([2, 2, 1]).locks.acquireAll(["a", "b"], { waitMs: 0 })).rejects.toMatchObject({
     code: "timeout",
   });
+});
+
+it("a held lock is reported in one round if a node lost its data and another is distant", async () => {
+  await connect().locks.acquire("a");
+  await servers[2]?.command("FLUSHALL");
+  const { locks, requests } = connectOver([1, 200, 1]);
+  expect(await locks.tryAcquire("a")).toBeNull();
+  expect(requests.filter((script) => script === "vote")).toHaveLength(3);
+});
+
+it("callers that split the vote don't block the lock while they wait for an unresponsive node", async () => {
+  const splitCalls = [
+    [1, 10, 5000],
+    [10, 1, 5000],
+  ].map((links) => connectOver(links).locks.tryAcquire("a"));
+  await sleep(100);
+  expect(await connectOver([1, 1, 5000]).locks.tryAcquire("a")).not.toBeNull();
+  expect(await Promise.all(splitCalls)).toEqual([null, null]);
 });
 
 it("the loser of a vote doesn't retry, even if the winner releases immediately", async () => {

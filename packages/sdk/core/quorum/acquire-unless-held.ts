@@ -9,8 +9,8 @@ import { chooseRetryDelayMs, createTry } from "./try-acquire.ts";
 
 /** Keeps a call within a free Worker's 50 subrequests, including withdrawals. */
 const MAX_TRIES = 5;
-/** A distant node's vote often shows that a rival won, so allow it more time than a waiting caller does. */
-const SLOW_NODE_WAIT_FACTOR = 4;
+/** How long to wait for the first try's missing votes, as a multiple of that try's duration. */
+const LATE_VOTE_WAIT_FACTOR = 2;
 
 /**
  * Acquires all the locks or none, for a caller that gives up after `held`. A split vote is repeated, because all its
@@ -35,7 +35,7 @@ export async function acquireUnlessHeld(
   let unsettled = false;
   for (let tryCount = 1; ; tryCount++) {
     const acquireTry = createTry(client, names, claim, terms);
-    const outcome = await acquireMajority(client, acquireTry, rival?.node, SLOW_NODE_WAIT_FACTOR, options);
+    const outcome = await acquireMajority(client, acquireTry, rival?.node, 1, options);
     if (outcome.status !== "held") return outcome;
     const { rejectedBy, votes, ...busyReply } = outcome;
     unsettled ||= busyReply.unsettled === true;
@@ -59,7 +59,14 @@ export async function acquireUnlessHeld(
     // Crashed callers never withdraw their votes. If the caller has time, save the last try for when they expire.
     const shouldAwaitExpiry =
       !rival && tryCount === MAX_TRIES - 1 && spentMs + busyReply.freeInMs < patienceMs;
-    const backoffMs = Math.min(chooseRetryDelayMs(client, busyReply, tryCount - 1), budgetMs - spentMs);
+    // A distant node's vote often shows that the rival won. Waiting for it before withdrawing would block other callers.
+    const lateVoteWaitMs =
+      tryCount === 1 && votes.size < client.nodes.length ? LATE_VOTE_WAIT_FACTOR * spentMs : 0;
+    const backoffMs = Math.min(
+      lateVoteWaitMs + chooseRetryDelayMs(client, busyReply, tryCount - 1),
+      budgetMs - spentMs,
+    );
     await sleep(clock, backoffMs + (shouldAwaitExpiry ? busyReply.freeInMs : 0), signal);
+    if (!unchangedVote && !findSplitVote(client, outcome, acquireTry.claim.owner)) return heldReply;
   }
 }

@@ -170,14 +170,15 @@ export class VoteCollector {
     const hasRejection = votes.includes("no");
     const voteCount = votes.filter((vote) => vote === "yes" || vote === "no").length;
     // A minority's votes can't tell a held lock from a split vote, so even a try that has lost needs more.
-    const needsMoreVotes = hasRejection && voteCount < majority && canMajorityVote(this.#client, this.votes);
-    if (!this.#canWinMajority() && !needsMoreVotes) {
+    if (hasRejection && voteCount < majority && canMajorityVote(this.#client, this.votes))
+      return Number.POSITIVE_INFINITY;
+    if (!this.#canWinMajority()) {
       // This try has lost. After a "no" or "ended" vote, wait briefly for the remaining responses, because every node
       // that hasn't responded must be sent a withdrawal. With no such vote, errors caused the loss, so report them
       // immediately.
       return hasRejection || votes.includes("ended") ? this.#elapsedMs() * LOSING_TRY_WAIT_FRACTION : 0;
     }
-    if (!hasRejection || votes.length < majority) return Number.POSITIVE_INFINITY;
+    if (!hasRejection) return Number.POSITIVE_INFINITY;
     // A node voted no, so another client probably holds the lock. Limit the wait, because the votes that this try has
     // collected block other clients.
     const pendingNodeLatencies = nodes.map((node) => (this.votes.has(node) ? 0 : (node.latencyMs ?? 0)));
