@@ -6,6 +6,7 @@ import { bundleApp } from "../../support/bundle-app.ts";
 import { serve } from "../../support/http-server.ts";
 import { usePackage } from "./consumer-projects.ts";
 import { type Runtime, startRuntime } from "./lambda-runtime.ts";
+import { PIN_DEPENDENCIES } from "./tool-versions.ts";
 
 // Runs the scheduled Lambda example under the client that AWS's Node runtime uses. Compiling the client's native addon
 // takes minutes and needs CMake and a C++ compiler, so it's replaced unless HOLDFAST_BUILD_LAMBDA_CLIENT is set.
@@ -34,7 +35,7 @@ beforeAll(async () => {
     "package.json": { private: true },
     "index.mjs": await bundleApp(examplePath("aws-lambda/src/on-schedule.ts"), "node", "build"),
   });
-  await project.run("npm", "install", "--prefer-offline", "--no-audit", BUILD, CLIENT);
+  await project.run("npm", "install", PIN_DEPENDENCIES, "--no-audit", BUILD, CLIENT);
   runtimes = [];
   for (const _ of [1, 2, 3]) runtimes.push(stack.use(await startRuntime(project)));
 });

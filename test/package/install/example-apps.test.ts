@@ -22,7 +22,7 @@ it.skipIf(realRedis() === null)(
     await using payments = await startPayments();
     const shell = (line: string) => project.run("sh", "-ec", line);
     await shell(command("npm init"));
-    await shell(`npm install --prefer-offline --no-audit ${file()} ${command("tsx ")}`);
+    await shell(`npm install --no-audit ${file()} ${command("tsx ")}`);
     await shell(command("cp ").replace("FOLDER", "node-servers"));
     const workerConfig = "node_modules/holdfast/examples/cloudflare-worker/wrangler.jsonc";
     expect(existsSync(join(project.folder, workerConfig)), workerConfig).toBe(true);

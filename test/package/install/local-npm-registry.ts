@@ -4,6 +4,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
+import { PIN_DEPENDENCIES } from "./tool-versions.ts";
 
 const registryConfig = (folder: string) => `
 storage: ${folder}/storage
@@ -23,7 +24,15 @@ export async function startRegistry() {
   const port = await freePort();
   const url = `http://127.0.0.1:${port}/`;
   // Use a separate process group, because npx runs the registry as a child.
-  const args = ["--yes", "verdaccio@6.10.4", "--config", config, "--listen", `127.0.0.1:${port}`];
+  const args = [
+    "--yes",
+    PIN_DEPENDENCIES,
+    "verdaccio@6.10.4",
+    "--config",
+    config,
+    "--listen",
+    `127.0.0.1:${port}`,
+  ];
   const child = spawn("npx", args, { stdio: ["ignore", "ignore", "inherit"], detached: true });
   const exited = once(child, "exit");
   const response = await registerUser(url, exited);

@@ -10,6 +10,7 @@ import {
   startBackend,
   startServer,
 } from "./platform-guide-helpers.ts";
+import { PIN_DEPENDENCIES } from "./tool-versions.ts";
 
 // Runs the Netlify page's examples verbatim on the servers that `netlify dev` uses. They take 150 MB, so only this test
 // installs them.
@@ -124,7 +125,7 @@ beforeAll(async () => {
     "schedules.mjs": SCHEDULES,
     "vendor.mjs": VENDOR,
   });
-  await project.run("npm", "install", "--prefer-offline", "--no-audit", "--ignore-scripts", file(), ...TOOLS);
+  await project.run("npm", "install", PIN_DEPENDENCIES, "--no-audit", "--ignore-scripts", file(), ...TOOLS);
   expect(await project.run("deno", "--version")).toContain("deno 2.5.6");
   const bundles = stack.use(await newProject());
   ({ url } = stack.use(await startServer(project, process.execPath, "server.mjs", bundles.folder)));
