@@ -151,6 +151,21 @@ it("the loser of a vote is told in one round if only a distant node shows who wo
   expect(loser.requests.filter((script) => script === "vote")).toHaveLength(3);
 });
 
+it("a short lease is granted promptly and with most of its TTL after a split vote with a distant node", async () => {
+  for (let round = 0; round < 10; round++) {
+    const name = `a${round}`;
+    // Two rivals have one vote each, and withdraw them.
+    const rivalVotes = await Promise.all([1, 2].map((node) => singleNode(node).acquire(name)));
+    const startedAt = Date.now();
+    const call = connectOver([1, 30, 150]).locks.tryAcquire(name, { ttlMs: 500 });
+    await sleep(200);
+    await Promise.all(rivalVotes.map((vote) => vote.release()));
+    expect((await call)?.remainingMs()).toBeGreaterThan(400);
+    // The slowest vote takes 300 ms, the backoff up to 150 ms, and the second try and the extension 60 ms each.
+    expect(Date.now() - startedAt).toBeLessThan(600);
+  }
+});
+
 describe("with a node down, two callers don't both report a free lock as held", () => {
   const layout: Links[] = [
     [1, 20, "down"],

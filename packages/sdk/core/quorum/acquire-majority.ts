@@ -44,7 +44,8 @@ export async function acquireMajority(
   // Either this try failed, or an earlier try of the same attempt holds the lease. In both cases this try's votes
   // aren't needed, so withdraw them.
   const mayHaveVotesLeft = await withdrawVotes(client, acquireTry, voteCollector, options.signal);
-  return outcome.status === "held" ? { ...outcome, unsettled: mayHaveVotesLeft } : outcome;
+  if (outcome.status !== "held") return outcome;
+  return { ...outcome, unsettled: mayHaveVotesLeft, allVotes: voteCollector.allVotes() };
 }
 
 async function tryWinMajority(

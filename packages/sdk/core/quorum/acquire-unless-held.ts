@@ -1,4 +1,4 @@
-import { elapsedMs, instant, sleep } from "../clock.ts";
+import { elapsedMs, instant, raceTimeout, sleep } from "../clock.ts";
 import type { AttemptTerms, Claim } from "../commands/acquire-attempt-fields.ts";
 import type { AcquireAllReply } from "../commands/decode-replies.ts";
 import type { RunOptions } from "../store/store.ts";
@@ -31,13 +31,18 @@ export async function acquireUnlessHeld(
   const { clock, nodeTimeoutMs } = client;
   const { budgetMs = Number.POSITIVE_INFINITY, patienceMs = 0, signal } = options;
   const startedAt = instant(clock);
+  const capToBudget = (ms: number): number => Math.min(ms, budgetMs - elapsedMs(clock, startedAt));
   let rival: SplitVote["possibleWinner"];
   let unsettled = false;
   for (let tryCount = 1; ; tryCount++) {
+    const earlierTriesMs = tryCount === 1 ? 0 : elapsedMs(clock, startedAt);
     const acquireTry = createTry(client, names, claim, terms);
     const outcome = await acquireMajority(client, acquireTry, rival?.node, 1, options);
-    if (outcome.status !== "held") return outcome;
-    const { rejectedBy, votes, ...busyReply } = outcome;
+    if (outcome.status === "ended") return outcome;
+    // The caller times its lease from the first try. Reporting the lost time makes it extend a lease that's too short.
+    if (outcome.status === "granted")
+      return { ...outcome, remainingMs: Math.max(outcome.remainingMs - earlierTriesMs, 0) };
+    const { rejectedBy, votes, allVotes, ...busyReply } = outcome;
     unsettled ||= busyReply.unsettled === true;
     const retryInMs = chooseRetryDelayMs(client, busyReply, rejectedBy ? 0 : 1);
     const heldReply = { ...busyReply, unsettled, retryInMs };
@@ -56,16 +61,13 @@ export async function acquireUnlessHeld(
       if (unchangedVote) return heldReply;
       throw new SplitVoteError();
     }
+    // A distant node's vote often shows that the rival won. Waiting for it before withdrawing would block other callers.
+    if (tryCount === 1)
+      await raceTimeout(clock, capToBudget(LATE_VOTE_WAIT_FACTOR * spentMs), allVotes, signal);
     // Crashed callers never withdraw their votes. If the caller has time, save the last try for when they expire.
     const shouldAwaitExpiry =
       !rival && tryCount === MAX_TRIES - 1 && spentMs + busyReply.freeInMs < patienceMs;
-    // A distant node's vote often shows that the rival won. Waiting for it before withdrawing would block other callers.
-    const lateVoteWaitMs =
-      tryCount === 1 && votes.size < client.nodes.length ? LATE_VOTE_WAIT_FACTOR * spentMs : 0;
-    const backoffMs = Math.min(
-      lateVoteWaitMs + chooseRetryDelayMs(client, busyReply, tryCount - 1),
-      budgetMs - spentMs,
-    );
+    const backoffMs = capToBudget(chooseRetryDelayMs(client, busyReply, tryCount - 1));
     await sleep(clock, backoffMs + (shouldAwaitExpiry ? busyReply.freeInMs : 0), signal);
     if (!unchangedVote && !findSplitVote(client, outcome, acquireTry.claim.owner)) return heldReply;
   }

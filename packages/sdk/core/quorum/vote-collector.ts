@@ -98,6 +98,11 @@ export class VoteCollector {
     return undefined;
   }
 
+  /** Resolves when every node that was asked has voted or failed. */
+  allVotes(): Promise<unknown> {
+    return Promise.all(this.#voteRequests.values());
+  }
+
   /** Stops retrying failed requests. */
   close(): void {
     this.#requestRound.markDecided();
