@@ -23,7 +23,9 @@ const CONNECTORS: Record<string, () => Promise<(acks?: Partial<AcksOptions>) => 
   },
   async "node-redis"() {
     const client = await clients.nodeRedis(proxy);
-    return (acks) => createLocks({ store: nodeRedisStore(client, { acks: { ...ACKS, ...acks } }) });
+    // Apps may create a view of their client for each request.
+    return (acks) =>
+      createLocks({ store: nodeRedisStore(client.withCommandOptions({}), { acks: { ...ACKS, ...acks } }) });
   },
 };
 

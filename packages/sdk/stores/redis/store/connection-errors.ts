@@ -1,7 +1,7 @@
+import { clientIdentity } from "./client-identity.ts";
+
 /** An ioredis or node-redis client. */
 interface ClientEmitter {
-  /** Node's table of the emitter's listeners. */
-  readonly _events?: object;
   on(event: string | symbol, listener: (error: unknown) => void): unknown;
   off(event: string | symbol, listener: (error: unknown) => void): unknown;
 }
@@ -30,11 +30,8 @@ const watchersByClient = new WeakMap<object, ErrorWatcher>();
  * client queues commands while it reconnects.
  */
 export function watchConnectionErrors(client: object, isReady: () => boolean): ConnectionErrors {
-  const emitter = client as ClientEmitter;
-  // An app may create a view of its client per request, as with node-redis's `withAbortSignal`. Each view is a new
-  // object, but they all share one table of listeners.
-  const watcherKey = emitter._events ?? emitter;
-  const errorWatcher = watchersByClient.get(watcherKey) ?? createErrorWatcher(emitter);
+  const watcherKey = clientIdentity(client);
+  const errorWatcher = watchersByClient.get(watcherKey) ?? createErrorWatcher(client as ClientEmitter);
   watchersByClient.set(watcherKey, errorWatcher);
   return {
     connectionError: () => (isReady() ? undefined : errorWatcher.latest),
