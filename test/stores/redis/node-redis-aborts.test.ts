@@ -4,6 +4,7 @@ import { createClient as createClient6 } from "redis-6";
 import { describe, expect, test, vi } from "vitest";
 import { realRedis, startRedisServer } from "../../../packages/dev/testing/node/index.ts";
 import { type NodeRedisStoreOptions, nodeRedisStore } from "../../../packages/sdk/stores/redis/index.ts";
+import { startTcpProxy } from "../../support/tcp-proxy.ts";
 import { testClients } from "./client-factories.ts";
 
 const SCRIPT = {
@@ -74,8 +75,30 @@ describe.each([
       closed,
     ]);
     expect(replies).toEqual(counts.map((_, i) => i + 1));
-    expect(client.listenerCount("connect")).toBe(0);
+    expect(client.listenerCount("error")).toBe(1);
   });
+
+  test.each(["close", "quit"] as const)(
+    "sends a script during the handshake, even if the app then calls %s",
+    async (method) => {
+      await using server = await startRedisServer();
+      await using proxy = await startTcpProxy(server.port);
+      const client = createClient({ socket: { host: "127.0.0.1", port: proxy.port } });
+      await client.on("error", () => {}).connect();
+      const store = nodeRedisStore(client);
+      await store.run(INCREMENT, ["count"], []);
+      proxy.stall("down");
+      proxy.cut();
+      await new Promise((resolve) => client.once("connect", resolve));
+
+      const count = store.run(INCREMENT, ["count"], []);
+      await nextTurn();
+      const closed = client[method]();
+      proxy.resume();
+      expect(await count).toBe(2);
+      await closed;
+    },
+  );
 
   test.each(["is destroyed", "stops reconnecting"])(
     "rejects a queued script if the client %s",
@@ -101,4 +124,24 @@ describe.each([
       );
     },
   );
+});
+
+test.skipIf(!realRedis())("scripts don't pile up in node-redis 5 if its handshake stalls", async () => {
+  await using server = await startRedisServer();
+  await using proxy = await startTcpProxy(server.port);
+  const client = clients.keep(createClient5({ socket: { host: "127.0.0.1", port: proxy.port } }));
+  await client.connect();
+  await client.scriptLoad(INCREMENT.source);
+  const store = nodeRedisStore(client, { retry: { retries: 0 } });
+  proxy.stall("both");
+  proxy.cut();
+  await new Promise((resolve) => client.once("connect", resolve));
+
+  for (let i = 0; i < 5; i++)
+    await expect(store.run(INCREMENT, ["count"], [], { budgetMs: 20 })).rejects.toMatchObject({
+      code: "unavailable",
+    });
+  proxy.resume();
+  // Only the first script was sent, before its timeout revealed the stall.
+  expect(await client.get("count")).toBe("1");
 });

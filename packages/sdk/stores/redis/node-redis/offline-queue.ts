@@ -1,8 +1,9 @@
+import { onAbort } from "../../../core/abort-signals.ts";
+import { clientIdentity } from "../store/client-identity.ts";
+
 export interface ReconnectingClient {
   readonly isOpen: boolean;
   readonly isReady: boolean;
-  /** Node's table of listeners, which all views of one client share. */
-  readonly _events?: object;
   on(event: string, listener: (...args: never[]) => void): unknown;
   off(event: string, listener: () => void): unknown;
 }
@@ -10,8 +11,11 @@ export interface ReconnectingClient {
 /** Sends a command or a batch. */
 type Send<Command, GetSignal, Reply> = (command: Command, getSignal: GetSignal) => Promise<Reply>;
 
-/** Resolves when the client connects or closes, or the signal aborts. Callers resume in the order they arrived. */
-type WaitInQueue = (signal: AbortSignal) => Promise<void>;
+/**
+ * Resolves when the client connects or closes, or the signal aborts. Callers resume in the order they arrived. Returns
+ * `undefined` if the command can be sent now.
+ */
+type WaitInQueue = (signal: AbortSignal) => Promise<void> | undefined;
 
 const queuesByClient = new WeakMap<object, WaitInQueue>();
 
@@ -23,13 +27,14 @@ export function withOfflineQueue<Command, GetSignal extends (index: number) => A
   client: ReconnectingClient,
   send: Send<Command, GetSignal, Reply>,
 ): Send<Command, GetSignal, Reply> {
-  const key = client._events ?? client;
+  const key = clientIdentity(client);
   const waitInQueue = queuesByClient.get(key) ?? createQueue(client);
   queuesByClient.set(key, waitInQueue);
   return async (command, getSignal) => {
     if (client.isOpen && !client.isReady) {
       const signal = getSignal(0);
-      if (!signal.aborted) await waitInQueue(signal);
+      const turn = signal.aborted ? undefined : waitInQueue(signal);
+      if (turn) await turn;
       signal.throwIfAborted();
     }
     return send(command, getSignal);
@@ -38,29 +43,38 @@ export function withOfflineQueue<Command, GetSignal extends (index: number) => A
 
 function createQueue(client: ReconnectingClient): WaitInQueue {
   const waiters = new Set<() => void>();
+  let isHandshaking = false;
   const wakeAll = (): void => {
     for (const wake of waiters) wake();
   };
-  const listeners = Object.entries({
-    // The client sends its own queue with the handshake, so the app could get a reply and close it before `ready`.
-    connect: wakeAll,
-    ready: wakeAll,
-    end: wakeAll,
-    // A client that gives up reconnecting doesn't emit `end`.
-    error() {
-      if (!client.isOpen) wakeAll();
-    },
-  });
-  return (signal) =>
-    new Promise((resolve) => {
+  // A client that gives up reconnecting doesn't emit `end`.
+  const onError = (): void => {
+    if (!client.isOpen) wakeAll();
+  };
+  for (const event of ["connect", "ready", "end"])
+    client.on(event, () => {
+      isHandshaking = event === "connect";
+      wakeAll();
+    });
+
+  return (signal) => {
+    // The client sends commands during its handshake, so the app could get a reply and close it before `ready`.
+    if (isHandshaking) {
+      // A timeout means that the handshake has stalled or failed.
+      onAbort(signal, () => (isHandshaking = false));
+      return undefined;
+    }
+    return new Promise((resolve) => {
       const wake = (): void => {
-        signal.removeEventListener("abort", wake);
+        unsubscribe();
         waiters.delete(wake);
-        if (waiters.size === 0) for (const [event, listener] of listeners) client.off(event, listener);
+        if (waiters.size === 0) client.off("error", onError);
         resolve();
       };
-      if (waiters.size === 0) for (const [event, listener] of listeners) client.on(event, listener);
+      const unsubscribe = onAbort(signal, wake);
+      // A permanent listener would hide the app's unhandled errors.
+      if (waiters.size === 0) client.on("error", onError);
       waiters.add(wake);
-      signal.addEventListener("abort", wake);
     });
+  };
 }
