@@ -23,9 +23,7 @@ const CONNECTORS: Record<string, () => Promise<(acks?: Partial<AcksOptions>) => 
   },
   async "node-redis"() {
     const client = await clients.nodeRedis(proxy);
-    // Apps may create a view of their client for each request.
-    return (acks) =>
-      createLocks({ store: nodeRedisStore(client.withCommandOptions({}), { acks: { ...ACKS, ...acks } }) });
+    return (acks) => createLocks({ store: nodeRedisStore(client, { acks: { ...ACKS, ...acks } }) });
   },
 };
 
