@@ -1,4 +1,4 @@
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, vi } from "vitest";
 import { Lock } from "../../../packages/sdk/compat/upstash-lock/index.ts";
 import {
   createLocks,
@@ -164,6 +164,16 @@ it("a short lease is granted promptly and with most of its TTL after a split vot
     // The slowest vote takes 300 ms, the backoff up to 150 ms, and the second try and the extension 60 ms each.
     expect(Date.now() - startedAt).toBeLessThan(600);
   }
+});
+
+it("a quorum wrapped as { run } grants the lock after a split vote", async () => {
+  // Real durations aren't whole milliseconds.
+  const now = performance.now.bind(performance);
+  using _now = vi.spyOn(performance, "now").mockImplementation(() => now() * 1.0001);
+  const quorum = quorumStore(connect().stores);
+  const locks = createLocks({ store: { run: (...args) => quorum.run(...args) } });
+  await leaveOrphanVotes("a", 100);
+  expect(await locks.tryAcquire("a")).not.toBeNull();
 });
 
 describe("with a node down, two callers don't both report a free lock as held", () => {

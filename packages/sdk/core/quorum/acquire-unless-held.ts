@@ -35,7 +35,7 @@ export async function acquireUnlessHeld(
   let rival: SplitVote["possibleWinner"];
   let unsettled = false;
   for (let tryCount = 1; ; tryCount++) {
-    const earlierTriesMs = tryCount === 1 ? 0 : elapsedMs(clock, startedAt);
+    const earlierTriesMs = tryCount === 1 ? 0 : Math.ceil(elapsedMs(clock, startedAt));
     const acquireTry = createTry(client, names, claim, terms);
     const outcome = await acquireMajority(client, acquireTry, rival?.node, 1, options);
     if (outcome.status === "ended") return outcome;
