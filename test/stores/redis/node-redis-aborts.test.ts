@@ -1,5 +1,5 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { createClient as createClient5 } from "redis";
+import { createClient as createClient5, createClientPool as createClientPool5 } from "redis";
 import { createClient as createClient6 } from "redis-6";
 import { describe, expect, test, vi } from "vitest";
 import { realRedis, startRedisServer } from "../../../packages/dev/testing/node/index.ts";
@@ -78,9 +78,14 @@ describe.each([
     expect(client.listenerCount("error")).toBe(1);
   });
 
-  test.each(["close", "quit"] as const)(
-    "sends a script during the handshake, even if the app then calls %s",
-    async (method) => {
+  test.each([
+    ["reconnecting", "close"],
+    ["reconnecting", "quit"],
+    ["connect", "close"],
+    ["connect", "quit"],
+  ] as const)(
+    "sends a script that follows the %s event, even if the app calls %s before the client is ready",
+    async (event, method) => {
       await using server = await startRedisServer();
       await using proxy = await startTcpProxy(server.port);
       const client = createClient({ socket: { host: "127.0.0.1", port: proxy.port } });
@@ -89,10 +94,9 @@ describe.each([
       await store.run(INCREMENT, ["count"], []);
       proxy.stall("down");
       proxy.cut();
-      await new Promise((resolve) => client.once("connect", resolve));
+      await new Promise((resolve) => client.once(event, resolve));
 
       const count = store.run(INCREMENT, ["count"], []);
-      await nextTurn();
       const closed = client[method]();
       proxy.resume();
       expect(await count).toBe(2);
@@ -126,22 +130,52 @@ describe.each([
   );
 });
 
-test.skipIf(!realRedis())("scripts don't pile up in node-redis 5 if its handshake stalls", async () => {
-  await using server = await startRedisServer();
-  await using proxy = await startTcpProxy(server.port);
-  const client = clients.keep(createClient5({ socket: { host: "127.0.0.1", port: proxy.port } }));
-  await client.connect();
-  await client.scriptLoad(INCREMENT.source);
-  const store = nodeRedisStore(client, { retry: { retries: 0 } });
-  proxy.stall("both");
-  proxy.cut();
-  await new Promise((resolve) => client.once("connect", resolve));
+describe("node-redis 5, which can't remove aborted commands", () => {
+  if (!realRedis()) return;
 
-  for (let i = 0; i < 5; i++)
-    await expect(store.run(INCREMENT, ["count"], [], { budgetMs: 20 })).rejects.toMatchObject({
-      code: "unavailable",
-    });
-  proxy.resume();
-  // Only the first script was sent, before its timeout revealed the stall.
-  expect(await client.get("count")).toBe("1");
+  test("queues at most 1,000 scripts in each outage, and later ones run in order after it", async () => {
+    await using server = await startRedisServer();
+    const client = clients.keep(createClient5({ url: server.url, socket: { reconnectStrategy: () => 20 } }));
+    await client.connect();
+    const admin = clients.ioredis(server);
+    await admin.script("LOAD", INCREMENT.source);
+    const increment = (key: string, signal?: AbortSignal) =>
+      nodeRedisStore(client.withCommandOptions({}), { timeoutMs: 20_000 }).run(INCREMENT, [key], [], {
+        signal,
+      });
+
+    for (const key of ["first outage", "second outage"]) {
+      await admin.config("SET", "port", "0");
+      await admin.call("CLIENT", "KILL", "TYPE", "NORMAL");
+      await admin.config("RESETSTAT");
+      await vi.waitUntil(() => !client.isReady, 5000);
+      const controller = new AbortController();
+      const aborted = Promise.allSettled(
+        Array.from({ length: 1200 }, () => increment(key, controller.signal)),
+      );
+      await nextTurn();
+      controller.abort();
+      await aborted;
+
+      const counts = [increment(key), increment(key)];
+      const lastCount = new Promise((resolve) => client.once("ready", () => resolve(increment(key))));
+      await admin.config("SET", "port", server.port);
+      expect(await Promise.all([...counts, lastCount])).toEqual([1, 2, 3]);
+      expect(await admin.info("commandstats")).toContain("cmdstat_ping:calls=1000,");
+    }
+  });
+
+  test("doesn't run a script that timed out while waiting for a pool's connection", async () => {
+    await using server = await startRedisServer();
+    const pool = clients.keep(createClientPool5({ url: server.url }, { maximum: 1 }));
+    await pool.connect();
+    await pool.scriptLoad(INCREMENT.source);
+    const store = nodeRedisStore(pool, { retry: { retries: 0 } });
+    await pool.execute(async () =>
+      expect(store.run(INCREMENT, ["count"], [], { budgetMs: 50 })).rejects.toMatchObject({
+        code: "unavailable",
+      }),
+    );
+    expect(await store.run(INCREMENT, ["count"], [])).toBe(1);
+  });
 });

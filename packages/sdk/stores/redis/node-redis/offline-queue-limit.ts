@@ -1,0 +1,49 @@
+import { onAbort } from "../../../core/abort-signals.ts";
+import { clientIdentity } from "../store/client-identity.ts";
+
+const MAX_QUEUED_REQUESTS = 1000;
+
+interface OfflineQueue {
+  /** Unsettled requests that were passed to the client during an outage. */
+  size: number;
+  /** Requests that are waiting for room, oldest first. */
+  readonly waiters: Set<() => void>;
+}
+
+const queuesByClient = new WeakMap<object, OfflineQueue>();
+
+/**
+ * Calls `send` once there's room in a disconnected client's queue. If the client can't remove aborted requests, they
+ * would otherwise use more and more memory during an outage. Rejects with the abort reason if aborted while waiting.
+ */
+export async function limitOfflineQueue<Reply>(
+  client: { readonly isReady: boolean },
+  signal: AbortSignal,
+  send: () => Promise<Reply>,
+): Promise<Reply> {
+  const key = clientIdentity(client);
+  const queue = queuesByClient.get(key) ?? { size: 0, waiters: new Set() };
+  if (client.isReady && queue.waiters.size === 0) return send();
+  queuesByClient.set(key, queue);
+  if (queue.size < MAX_QUEUED_REQUESTS) queue.size++;
+  else await waitForRoom(queue, signal);
+  try {
+    return await send();
+  } finally {
+    const [wakeOldest] = queue.waiters;
+    if (wakeOldest) wakeOldest();
+    else queue.size--;
+  }
+}
+
+function waitForRoom({ waiters }: OfflineQueue, signal: AbortSignal): Promise<void> {
+  signal.throwIfAborted();
+  return new Promise((resolve, reject) => {
+    const wake = (): void => {
+      waiters.delete(wake);
+      resolve();
+    };
+    waiters.add(wake);
+    onAbort(signal, () => waiters.delete(wake) && reject(signal.reason));
+  });
+}
