@@ -1,9 +1,14 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { createClient as createClient5, createClientPool as createClientPool5 } from "redis";
+import {
+  createClient as createClient5,
+  createClientPool as createClientPool5,
+  createCluster as createCluster5,
+} from "redis";
 import { createClient as createClient6 } from "redis-6";
 import { describe, expect, test, vi } from "vitest";
-import { realRedis, startRedisServer } from "../../../packages/dev/testing/node/index.ts";
+import { realRedis, startRedisCluster, startRedisServer } from "../../../packages/dev/testing/node/index.ts";
 import { type NodeRedisStoreOptions, nodeRedisStore } from "../../../packages/sdk/stores/redis/index.ts";
+import { commandArguments } from "../../../packages/sdk/stores/redis/node-redis/command-arguments.ts";
 import { startTcpProxy } from "../../support/tcp-proxy.ts";
 import { testClients } from "./client-factories.ts";
 
@@ -149,6 +154,8 @@ describe("node-redis 5, which can't remove aborted commands", () => {
       await admin.call("CLIENT", "KILL", "TYPE", "NORMAL");
       await admin.config("RESETSTAT");
       await vi.waitUntil(() => !client.isReady, 5000);
+      // This delays every reply, so scripts are still waiting for room when the client becomes ready.
+      const blocked = client.blPop("gate", 0);
       const controller = new AbortController();
       const aborted = Promise.allSettled(
         Array.from({ length: 1200 }, () => increment(key, controller.signal)),
@@ -158,11 +165,45 @@ describe("node-redis 5, which can't remove aborted commands", () => {
       await aborted;
 
       const counts = [increment(key), increment(key)];
-      const lastCount = new Promise((resolve) => client.once("ready", () => resolve(increment(key))));
       await admin.config("SET", "port", server.port);
-      expect(await Promise.all([...counts, lastCount])).toEqual([1, 2, 3]);
+      await vi.waitUntil(() => client.isReady, 5000);
+      counts.push(increment(key));
+      await Promise.all([admin.lpush("gate", "open"), blocked]);
+      expect(await Promise.all(counts)).toEqual([1, 2, 3]);
       expect(await admin.info("commandstats")).toContain("cmdstat_ping:calls=1000,");
     }
+  });
+
+  test("leaves room for the app's commands in a cluster node's limited queue, and keeps using other nodes", async () => {
+    await using cluster = await startRedisCluster({ args: ["--cluster-require-full-coverage", "no"] });
+    const rootNodes = cluster.masters.map(({ url }) => ({ url }));
+    const client = clients.keep(createCluster5({ rootNodes, defaults: { commandsQueueMaxLength: 40 } }));
+    await client.connect();
+    const store = nodeRedisStore(client, { retry: { retries: 0 } });
+    await store.run(INCREMENT, ["a"], []);
+    const slot = store.slotOf?.("a") ?? 0;
+    const admin = clients.ioredis(cluster.masterOf(slot));
+    // The node refuses new connections, but keeps its data and its place in the cluster.
+    await admin.config("SET", "bind", "");
+    await admin.call("CLIENT", "KILL", "TYPE", "NORMAL");
+    await vi.waitUntil(() => client.slots[slot]?.master.client?.isReady === false, 5000);
+
+    await Promise.allSettled(
+      Array.from({ length: 50 }, () => store.run(INCREMENT, ["a"], [], { budgetMs: 50 })),
+    );
+    expect(await store.run(INCREMENT, ["b"], [])).toBe(1);
+    const [count] = await Promise.all([client.get("a"), admin.config("SET", "bind", "127.0.0.1")]);
+    expect(count).toBe("1");
+  });
+
+  test("replaces an aborted command without changing the original, which a retry needs", () => {
+    const command = ["INCR", "count"];
+    const controller = new AbortController();
+    const queue = () => commandArguments(createClient5(), command, controller.signal)[0];
+    const queuedEarlier = queue();
+    expect(queuedEarlier).toEqual(command);
+    controller.abort();
+    expect([queuedEarlier, queue(), command]).toEqual([["PING"], ["PING"], ["INCR", "count"]]);
   });
 
   test("doesn't run a script that timed out while waiting for a pool's connection", async () => {

@@ -1,7 +1,16 @@
 import { onAbort } from "../../../core/abort-signals.ts";
 import { clientIdentity } from "../store/client-identity.ts";
+import { canAbortSafely } from "./command-arguments.ts";
 
 const MAX_QUEUED_REQUESTS = 1000;
+/** If the app limits its client's queue, this leaves room for the app's own commands. */
+const MAX_QUEUE_FRACTION = 0.25;
+
+/** A client with one connection. */
+export interface QueuingClient {
+  readonly isReady: boolean;
+  readonly options?: { readonly commandsQueueMaxLength?: number } | undefined;
+}
 
 interface OfflineQueue {
   /** Unsettled requests that were passed to the client during an outage. */
@@ -17,15 +26,17 @@ const queuesByClient = new WeakMap<object, OfflineQueue>();
  * would otherwise use more and more memory during an outage. Rejects with the abort reason if aborted while waiting.
  */
 export async function limitOfflineQueue<Reply>(
-  client: { readonly isReady: boolean },
+  client: QueuingClient | undefined,
   signal: AbortSignal,
   send: () => Promise<Reply>,
 ): Promise<Reply> {
+  if (!client || canAbortSafely(client)) return send();
   const key = clientIdentity(client);
   const queue = queuesByClient.get(key) ?? { size: 0, waiters: new Set() };
   if (client.isReady && queue.waiters.size === 0) return send();
   queuesByClient.set(key, queue);
-  if (queue.size < MAX_QUEUED_REQUESTS) queue.size++;
+  const maxLength = client.options?.commandsQueueMaxLength || Number.POSITIVE_INFINITY;
+  if (queue.size < Math.min(MAX_QUEUED_REQUESTS, maxLength * MAX_QUEUE_FRACTION)) queue.size++;
   else await waitForRoom(queue, signal);
   try {
     return await send();
