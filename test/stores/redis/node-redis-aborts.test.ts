@@ -80,6 +80,7 @@ describe.each([
       closed,
     ]);
     expect(replies).toEqual(counts.map((_, i) => i + 1));
+    expect(client.listenerCount("connect")).toBe(0);
     expect(client.listenerCount("error")).toBe(1);
   });
 

@@ -33,8 +33,8 @@ export async function limitOfflineQueue<Reply>(
   if (!client || canAbortSafely(client)) return send();
   const key = clientIdentity(client);
   const queue = queuesByClient.get(key) ?? { size: 0, waiters: new Set() };
-  if (client.isReady && queue.waiters.size === 0) return send();
   queuesByClient.set(key, queue);
+  if (client.isReady && queue.waiters.size === 0) return send();
   const maxLength = client.options?.commandsQueueMaxLength || Number.POSITIVE_INFINITY;
   if (queue.size < Math.min(MAX_QUEUED_REQUESTS, maxLength * MAX_QUEUE_FRACTION)) queue.size++;
   else await waitForRoom(queue, signal);
