@@ -175,6 +175,30 @@ describe("node-redis 5, which can't remove aborted commands", () => {
     }
   });
 
+  test("stops limiting scripts at the first reply after an outage", async () => {
+    await using server = await startRedisServer();
+    const client = clients.keep(createClient5({ url: server.url, commandsQueueMaxLength: 40 }));
+    await client.connect();
+    const store = nodeRedisStore(client, { timeoutMs: 20_000 });
+    const increment = () => store.run(INCREMENT, ["count"], []);
+    await increment();
+    const admin = clients.ioredis(server);
+    await admin.config("SET", "port", "0");
+    await admin.call("CLIENT", "KILL", "TYPE", "NORMAL");
+    await vi.waitUntil(() => !client.isReady, 5000);
+
+    // Opening the gate once lets exactly one script through.
+    const replies = [client.blPop("gate", 0), increment(), client.blPop("gate", 0)];
+    using send = vi.spyOn(client, "sendCommand");
+    replies.push(...Array.from({ length: 25 }, increment));
+    await admin.config("SET", "port", server.port);
+    await vi.waitUntil(() => client.isReady, 5000);
+    expect(send).toHaveBeenCalledTimes(9);
+    await admin.lpush("gate", "open");
+    await vi.waitFor(() => expect(send).toHaveBeenCalledTimes(25), 5000);
+    await Promise.all([admin.lpush("gate", "open"), ...replies]);
+  });
+
   test("leaves room for the app's commands in a cluster node's limited queue, and keeps using other nodes", async () => {
     await using cluster = await startRedisCluster({ args: ["--cluster-require-full-coverage", "no"] });
     const rootNodes = cluster.masters.map(({ url }) => ({ url }));

@@ -41,9 +41,13 @@ export async function limitOfflineQueue<Reply>(
   try {
     return await send();
   } finally {
-    const [wakeOldest] = queue.waiters;
-    if (wakeOldest) wakeOldest();
-    else queue.size--;
+    queue.size--;
+    // Once the client is ready, wake every waiter. Otherwise, steady traffic could keep the limit in effect forever.
+    for (const wake of queue.waiters) {
+      queue.size++;
+      wake();
+      if (!client.isReady) break;
+    }
   }
 }
 
