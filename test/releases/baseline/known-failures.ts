@@ -7,10 +7,4 @@ export type KnownFailure = readonly [test: RegExp, error: RegExp, reason: string
  * Tests from the last release that fail against the current code, each with the reason its expectation was wrong.
  * docs/upgrading.md explains what users must do. Moving the baseline empties this list.
  */
-export const KNOWN_FAILURES: readonly KnownFailure[] = [
-  [
-    /with-other-hono-middleware.* a corrected request can't reuse the key after the handler throws a third-party error/,
-    /to contain 'Use a new key'/,
-    "The 422 told every client to use a new key, which repeats the operation if a retry only reordered its JSON.",
-  ],
-];
+export const KNOWN_FAILURES: readonly KnownFailure[] = [];
