@@ -1,5 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { faultyFetch } from "../../../packages/dev/testing/index.ts";
+import { mutex, UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
+import { storeConnection } from "../../../packages/sdk/core/commands/store-connection.ts";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
 import { objectControls, objectStore, START_MS } from "./support/object-helpers.ts";
@@ -23,6 +25,19 @@ describe.each([
     await restart(namespace);
     expect(await locks.tryAcquire("name")).toBeNull();
     expect(await lease.release()).toBe("released");
+  });
+
+  it("P1 a late cancel still spares the lease that a retry received", async () => {
+    const namespace = crypto.randomUUID();
+    const store = objectStore(runtime);
+    const locks = createLocks({ store, namespace });
+    const options = { ...LONG, attemptId: "attempt-of-mine" };
+    await locks.acquire("name", options);
+    const { owner } = await locks.acquire("name", options);
+    await restart(namespace);
+    const { commands } = storeConnection(store, namespace);
+    await commands.takeBack([mutex("name")], { attempt: options.attemptId, owner }, UNQUEUED_TERMS, {});
+    expect(await locks.tryAcquire("name")).toBeNull();
   });
 
   it("P2 fencing tokens increase even if the clock has moved backward", async () => {

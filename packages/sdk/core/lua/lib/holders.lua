@@ -89,8 +89,9 @@ function Holders.move_to_record(lock, holder)
 end
 
 -- Extends the lease to at least `ttl_ms` from now. It never shortens a lease, so retried or late requests are
--- harmless.
+-- harmless. It also confirms a reservation.
 function Holders.extend(lock, holder, ttl_ms)
+  holder.reserved_for = nil
   if holder.expires_at >= Clock.now() + ttl_ms then return end
   Holders.move_to_record(lock, holder)
   holder.expires_at = Clock.now() + ttl_ms

@@ -1,0 +1,53 @@
+import { expect, it } from "vitest";
+import { mutex, UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
+import { storeConnection } from "../../../packages/sdk/core/commands/store-connection.ts";
+import { sleep } from "../../core/fail-open/outage-and-outcome-helpers.ts";
+import {
+  createLocksForVersion,
+  createStoreForVersion,
+  forEachRelease,
+} from "../../support/mixed-versions.ts";
+
+const claim = { attempt: "attempt-of-mine", owner: "owner-of-mine" };
+const terms = { ...UNQUEUED_TERMS, ttlMs: 30_000, claimMs: 2000, nonce: "first-nonce" };
+
+forEachRelease("a late cancel alongside an earlier version", (f, [release, current]) => {
+  const connect = () => ({
+    name: f.name(),
+    oldLocks: createLocksForVersion(release, f),
+    newLocks: createLocksForVersion(current, f),
+    commands: storeConnection(createStoreForVersion(current, f), "holdfast").commands,
+  });
+
+  if (release.name === "prerelease 1") {
+    it("can't read an adopted lease's record, and doesn't grant its lock", async () => {
+      const { name, oldLocks, newLocks, commands } = connect();
+      await commands.acquire(mutex(name), claim, terms, "try", 0, {});
+      const lease = await newLocks.acquire(name, { attemptId: claim.attempt });
+      await expect(oldLocks.tryAcquire(name)).rejects.toMatchObject({ code: "refused" });
+      await lease.release();
+      expect(await oldLocks.tryAcquire(name)).not.toBeNull();
+    });
+    return;
+  }
+
+  it("spares an adopted lease after that version rewrites the record", async () => {
+    const { name, oldLocks, newLocks, commands } = connect();
+    await commands.acquire(mutex(name), claim, terms, "try", 0, {});
+    const lease = await newLocks.acquire(name, { attemptId: claim.attempt });
+    await expect(oldLocks.acquire(name, { waitMs: 500 })).rejects.toMatchObject({ code: "timeout" });
+    await sleep(100);
+    await commands.takeBack([mutex(name)], claim, terms, {});
+    expect(await oldLocks.tryAcquire(name)).toBeNull();
+    expect(await oldLocks.adopt(lease.toJSON()).release()).toBe("released");
+    expect(await oldLocks.tryAcquire(name)).not.toBeNull();
+  });
+
+  it("spares a reservation that the earlier version confirmed", async () => {
+    const { name, oldLocks, newLocks, commands } = connect();
+    await newLocks.request(name, () => commands.acquire(mutex(name), claim, terms, "wait", 0, {}));
+    await (await oldLocks.acquire(name, { attemptId: claim.attempt })).extend();
+    await commands.takeBack([mutex(name)], claim, { ...terms, keeps: "received" }, {});
+    expect(await newLocks.tryAcquire(name)).toBeNull();
+  });
+});
