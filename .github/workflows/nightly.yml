@@ -46,3 +46,17 @@ jobs:
       - run: npm run simulate -- ${{ matrix.options }} --jobs "$(nproc)" ${NEW_SEEDS:+--from $((100000 + GITHUB_RUN_NUMBER * 1000))}
         env:
           NEW_SEEDS: ${{ matrix.new-seeds }}
+  simulate-service:
+    name: new service seeds
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 20
+      - run: HOLDFAST_PROPERTY_SEED=$((100000 + GITHUB_RUN_NUMBER * 1000)) npm test -- simulation test/service/simulation
+        env:
+          HOLDFAST_SERVICE_SEEDS: 40
