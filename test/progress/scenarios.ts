@@ -71,7 +71,8 @@ async function abortAndRetry(backend: Backend, call: Call, aborted: number, slow
   first.link.onExecuted = (requestNumber) => requestNumber === aborted && first.controller.abort();
 
   const firstCall = first.send().catch((error: unknown) => expect(error, label).toBe(signal.reason));
-  await vi.waitUntil(() => signal.aborted, POLLING);
+  // Pruning the job list takes a varying number of requests, so this call may never send the one that aborts it.
+  await vi.waitUntil(() => signal.aborted || callers.runs.length > 0, POLLING);
   await vi.waitFor(async () => {
     // A quorum can grant the lock before a request reaches its most distant node, so the first caller may have run.
     if (callers.runs.length === 0) await retry.send();
@@ -79,6 +80,7 @@ async function abortAndRetry(backend: Backend, call: Call, aborted: number, slow
   }, POLLING);
   await firstCall;
   await vi.waitUntil(() => first.link.inFlightCount === 0, POLLING);
+  expect(signal.aborted, label).toBe(first.link.requestCount >= aborted);
   if (call.deduplicates) await retry.send();
   expect(callers.runs, label).toEqual(["ran"]);
   return first.link.requestCount;
