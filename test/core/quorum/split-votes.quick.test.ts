@@ -166,6 +166,22 @@ it("a short lease is granted promptly and with most of its TTL after a split vot
   }
 });
 
+it("two distant callers settle a split vote in lockedIfPossible's two tries if a node is unresponsive", async () => {
+  const layout: Links[] = [
+    [1, 110, 5000],
+    [110, 1, 5000],
+  ];
+  for (let round = 0; round < 10; round++) {
+    const work = vi.fn(() => sleep(1000));
+    await Promise.all(
+      layout.map((links) =>
+        lockedIfPossible(connectOver(links).locks, `a${round}`, { waitMs: 0 }, work).catch(nullIfHeld),
+      ),
+    );
+    expect(work).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ name: `a${round}` }));
+  }
+});
+
 it("a quorum wrapped as { run } grants the lock after a split vote", async () => {
   // Real durations aren't whole milliseconds.
   const now = performance.now.bind(performance);

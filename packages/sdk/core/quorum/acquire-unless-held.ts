@@ -11,8 +11,8 @@ import { chooseRetryDelayMs, createTry } from "./try-acquire.ts";
  * Acquires all the locks or none, for a caller that gives up after `held`. A split vote is repeated, because all its
  * callers would otherwise give up on a free lock.
  *
- * If missing nodes leave it unclear whether a rival won, the next try starts with a node that voted for that rival. A
- * loser withdraws its vote, and a winner keeps it.
+ * If missing nodes leave it unclear whether a rival won, later tries check that rival's vote. A loser withdraws its
+ * vote, and a winner keeps it.
  *
  * @throws HoldfastError `unavailable` if too few nodes vote, or the vote stays split.
  */
@@ -28,13 +28,7 @@ export async function acquireUnlessHeld(
   let unsettled = false;
   for (;;) {
     const acquireTry = createTry(client, names, claim, terms);
-    const outcome = await acquireMajority(
-      client,
-      acquireTry,
-      previousSplit?.possibleWinner?.node,
-      1,
-      options,
-    );
+    const outcome = await acquireMajority(client, acquireTry, previousSplit?.firstNode, 1, options);
     if (outcome.status === "ended") return outcome;
     // The caller times its lease from the first try. Reporting the lost time makes it extend a lease that's too short.
     if (outcome.status === "granted")
