@@ -1,5 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { getService } from "../instance/service-state.ts";
 import { type RecordingClient, recordingClient, testService } from "../test-service.ts";
+import { lookUpKey } from "./api-key-cache.ts";
 
 const service = testService();
 beforeEach(() => void vi.useFakeTimers({ toFake: ["Date"] }));
@@ -94,4 +96,23 @@ test("an instance allows 50 failed lookups and then one every 100 ms, and doesn'
   expect(await unknown(51)).toBe(429);
   vi.advanceTimersByTime(100);
   expect([await unknown(51), await unknown(52)]).toEqual([401, 429]);
+});
+
+test("a cold instance accepts a burst with one valid key, and another key that arrives during it", async () => {
+  const options = service.options();
+  const instance = recordingClient(options);
+  const [busy, quiet] = [await instance.newKey(), await instance.newKey()];
+  const ids = [...Array<string>(100).fill(busy.id), quiet.id];
+  const records = await Promise.all(ids.map((id) => lookUpKey(getService(options), id)));
+  expect(records.map((record) => record?.id)).toEqual(ids);
+});
+
+test("a burst of unknown keys gets only 50 lookups, and later ones are rejected without waiting", async () => {
+  const instance = getService(service.options());
+  const lookUp = (n: number) => lookUpKey(instance, String(n).padStart(12, "0")).catch(({ code }) => code);
+  const results = await Promise.all(Array.from({ length: 100 }, (_, n) => lookUp(n)));
+  expect(results).toEqual([...Array(50).fill(undefined), ...Array(50).fill("rate-limited")]);
+  const setTimer = vi.spyOn(globalThis, "setTimeout");
+  expect(await lookUp(100)).toBe("rate-limited");
+  expect(setTimer).not.toHaveBeenCalled();
 });
