@@ -1,5 +1,13 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { recordingClient, testService } from "../test-service.ts";
+import type { CreatedKey } from "../../protocol/index.ts";
+import { jsonLogs } from "../options/service-events.ts";
+import {
+  createTestLockApp,
+  OPERATOR_KEY,
+  recordingClient,
+  sendAndWait,
+  testService,
+} from "../test-service.ts";
 
 const service = testService();
 beforeEach(() => void vi.useFakeTimers({ toFake: ["Date"] }));
@@ -66,3 +74,34 @@ test("the audit log keeps about 10,000 entries and truncates long text, so denia
   expect((await caller.audit()).at(-1)?.target).toHaveLength(512);
   expect(await service.gateway.command("XLEN", logKey)).toBeCloseTo(10_000, -3);
 });
+
+test.each(["an API key", "the operator key"])(
+  "the audit log and request log omit %s that's sent in a URL",
+  async (kind) => {
+    const logLines: string[] = [];
+    const { app, call } = createTestLockApp({
+      ...service.options(),
+      onEvent: jsonLogs((line) => logLines.push(line)),
+    });
+    const permissions = { label: "web", scopes: ["locks:read"], prefixes: ["web:"] };
+    const { id, key: token } = await call<CreatedKey>("POST", "/v1/keys", permissions);
+    const [key, redacted] = kind === "an API key" ? [token, `hf_${id}_…`] : [OPERATOR_KEY, "…"];
+    await sendAndWait(app, "DELETE", `/v1/keys/${key}`, { token });
+    // The last name is truncated in the middle of the key.
+    for (const path of [
+      key,
+      `locks/${key}`,
+      `locks/-?name=${key}`,
+      `jobs/${key}`,
+      `locks/${"a".repeat(513 - key.length)}${key}`,
+    ])
+      for (const request of [{ token }, { token: "wrong" }, {}]) {
+        vi.advanceTimersByTime(1000);
+        await sendAndWait(app, "GET", `/v1/${path}`, request);
+      }
+    const auditLog = JSON.stringify(await call("GET", "/v1/audit"));
+    expect(auditLog + logLines.join()).not.toContain(key.slice(0, -1));
+    expect(auditLog).toContain(`DELETE /v1/keys/${redacted}`);
+    expect(logLines.join()).toContain(`"name":"${redacted}"`);
+  },
+);

@@ -2,6 +2,7 @@ import { getMatchedRouterEntries, notify } from "@holdfast/sdk/internal";
 import type { MiddlewareHandler } from "hono";
 import { PROBLEMS, type ProblemCode } from "../../protocol/index.ts";
 import { recordKeyUse } from "../accounts/api-key-last-used.ts";
+import { redactKeys } from "../accounts/api-key-records.ts";
 import { auditRejection } from "../accounts/audit-log.ts";
 import { checkAlertsIfDue } from "../alerts/run-checks.ts";
 import { processHistoryIfDue } from "../history/process-events.ts";
@@ -22,9 +23,11 @@ export const observeRequest: MiddlewareHandler<ServiceEnv> = async (c, next) => 
     processHistoryIfDue(c);
     recordKeyUse(c);
   }
-  const { onEvent } = c.get("options") ?? {};
+  const { onEvent, operatorKey } = c.get("options") ?? {};
   if (onEvent === undefined) return;
-  const { code, message: reason } = describeFailure(c.error);
+  const redact = (text: string | undefined) => text && redactKeys(text, operatorKey);
+  const { code, message } = describeFailure(c.error);
+  const reason = redact(message);
   const requestInfo = {
     at: Date.now(),
     method: c.req.method,
@@ -35,7 +38,7 @@ export const observeRequest: MiddlewareHandler<ServiceEnv> = async (c, next) => 
   const responseInfo = {
     status: c.res.status,
     durationMs: Math.round(performance.now() - c.get("arrivedAt")),
-    name: (c.get("name") ?? c.req.param("name"))?.slice(0, MAX_NAME_LENGTH),
+    name: redact(c.get("name") ?? c.req.param("name"))?.slice(0, MAX_NAME_LENGTH),
   };
   notify(onEvent, {
     type: "request",
