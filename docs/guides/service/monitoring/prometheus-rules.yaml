@@ -3,6 +3,14 @@
 groups:
   - name: holdfast
     rules:
+      # `job` must match your scrape's `job_name`.
+      - alert: HoldfastScrapeFailed
+        expr: >-
+          up{job="holdfast"} == 0
+        for: 2m
+        labels: { severity: critical }
+        annotations:
+          summary: "Prometheus can't scrape the service, so other alerts may be missing or falsely resolved."
       - alert: HoldfastLockWaitedFor
         expr: >-
           max by (tenant) (holdfast_lock_longest_wait_seconds) > 300

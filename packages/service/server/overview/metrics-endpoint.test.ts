@@ -92,8 +92,14 @@ function readExposition(text: string): Map<string, number> {
 const file = (name: string) =>
   readFileSync(new URL(`../../../../docs/guides/service/monitoring/${name}`, import.meta.url), "utf8");
 
+const guide = file("../operations.md");
+/** Prometheus generates `up` itself, so it's the only metric that's left during an outage. */
+const SCRAPE_FAILED = `up{job="${/job_name: (\S+)/.exec(guide)?.[1]}"} == 0`;
+
 interface Dashboard {
-  readonly panels: readonly { readonly targets: readonly { readonly expr: string }[] }[];
+  readonly panels: readonly {
+    readonly targets: readonly { readonly expr: string; readonly interval?: string }[];
+  }[];
 }
 
 /** Returns a pattern for each metric in an expression, alone and with each label and value. */
@@ -117,8 +123,22 @@ test("the Grafana dashboard and Prometheus rules in the docs use only existing m
   expect(panels.length).toBeGreaterThan(5);
   expect(rules.length).toBeGreaterThan(3);
   for (const expression of [...panels.flatMap(({ targets }) => targets.map(({ expr }) => expr)), ...rules]) {
+    if (expression === SCRAPE_FAILED) continue;
     const patterns = patternsIn(expression);
     expect(patterns, expression).not.toEqual([]);
     for (const pattern of patterns) expect(metrics).toMatch(pattern);
   }
+});
+
+test("a Prometheus rule covers failed scrapes of the guide's job", () => {
+  expect(file("prometheus-rules.yaml")).toContain(SCRAPE_FAILED);
+});
+
+test("Grafana's rate queries declare the guide's scrape interval, so their windows span multiple samples", () => {
+  const scrapeMinutes = Number(/scrape_interval: (\d+)s/.exec(guide)?.[1]) / 60;
+  const { panels } = JSON.parse(file("grafana.json")) as Dashboard;
+  const queries = panels
+    .flatMap(({ targets }) => targets)
+    .filter(({ expr }) => expr.includes("$__rate_interval"));
+  expect(new Set(queries.map(({ interval }) => interval))).toEqual(new Set([`${scrapeMinutes}m`]));
 });
