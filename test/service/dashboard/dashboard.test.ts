@@ -8,3 +8,4 @@ import "./cases/on-call-workflow.ts";
 import "./cases/proxies-and-browser-translation.ts";
 import "./cases/accessibility.ts";
 import "./cases/list-edge-cases.ts";
+import "./cases/tenants.ts";

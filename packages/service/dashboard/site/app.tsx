@@ -16,6 +16,8 @@ import type { ApiError } from "./api/client.ts";
 import { FormDialog } from "./components/form-dialog.tsx";
 import { escapeInvisible, TIME_ZONE } from "./components/formatters.ts";
 import { type Color, StatusIcon } from "./components/status-icons.tsx";
+import { TenantGuard } from "./components/tenant-guard.tsx";
+import { TenantLabel } from "./components/tenant-label.tsx";
 import { EmptyState } from "./components/ui-primitives.tsx";
 import { SafeText } from "./components/untrusted-text.tsx";
 import icon from "./icon.svg";
@@ -30,7 +32,7 @@ import {
   switchTenant,
   TENANT_PATTERN,
 } from "./state/session.ts";
-import { type Route, route, setViewParams, viewParams } from "./state/url-hash-router.ts";
+import { hrefFor, type Route, route, viewParams } from "./state/url-hash-router.ts";
 import { ApiKeysView } from "./views/api-keys.tsx";
 import { AuditView } from "./views/audit-log.tsx";
 import { JobView } from "./views/job-details.tsx";
@@ -60,14 +62,6 @@ function App() {
   useEffect(() => {
     document.title = currentSession === null ? "Sign in · Holdfast" : formatTitle(currentRoute);
   }, [currentRoute, currentSession]);
-  // Links in alerts specify a tenant. Switch the operator to that tenant, then remove it from the URL.
-  const { tenant: linkedTenant } = viewParams.value;
-  useEffect(() => {
-    if (linkedTenant === undefined || currentSession === null) return;
-    if (currentSession.me.via === "operator" && linkedTenant !== currentSession.tenant)
-      void switchTenant(linkedTenant).catch(() => {});
-    setViewParams({ tenant: "" });
-  }, [linkedTenant, currentSession]);
   if (currentSession === null)
     return outageError.value === null ? <SignInView /> : <OutageScreen error={outageError.value} />;
   const { version } = currentSession.me;
@@ -78,7 +72,9 @@ function App() {
       </button>
       <Header session={currentSession} route={currentRoute} />
       <main id="main" tabIndex={-1}>
-        <CurrentView session={currentSession} at={currentRoute} />
+        <TenantGuard session={currentSession}>
+          <CurrentView session={currentSession} at={currentRoute} />
+        </TenantGuard>
       </main>
       {isIdle.value && (
         <p class="notice unused" data-tone="warn" role="status">
@@ -162,10 +158,12 @@ const STREAM_STATE_LABELS: Readonly<
 
 function Header({ session, route }: { session: Session; route: Route }) {
   const activeView = "name" in route ? `${route.view}s` : route.view;
-  const showLiveStatus = session.canRead && (route.view === "locks" || route.view === "lock");
+  const isInLinkedTenant = (viewParams.value.tenant ?? "") === session.tenant;
+  const showLiveStatus =
+    session.canRead && isInLinkedTenant && (route.view === "locks" || route.view === "lock");
   return (
     <header class="top">
-      <a class="brand" href="#/" aria-label="Holdfast">
+      <a class="brand" href={hrefFor("#/", session.tenant)} aria-label="Holdfast">
         <img src={icon} alt="" width="24" height="24" />
         <span class="brand-name">Holdfast</span>
       </a>
@@ -173,7 +171,11 @@ function Header({ session, route }: { session: Session; route: Route }) {
         {Object.entries(NAV_VIEWS).map(
           ([view, [title, , href]]) =>
             (session.canAdminister || !isAdminView(view)) && (
-              <a href={href} aria-current={view === activeView ? "page" : undefined} key={view}>
+              <a
+                href={hrefFor(href, session.tenant)}
+                aria-current={view === activeView ? "page" : undefined}
+                key={view}
+              >
                 {title}
               </a>
             ),
@@ -187,9 +189,12 @@ function Header({ session, route }: { session: Session; route: Route }) {
         {session.me.via === "operator" ? (
           <TenantSwitcher tenant={session.tenant} />
         ) : (
-          <span class="muted who-am-i" title={`${session.me.id}: ${session.me.scopes.join(", ")}`}>
-            <SafeText value={session.me.label ?? session.me.id} />
-          </span>
+          <>
+            <TenantLabel tenant={session.tenant} />
+            <span class="muted who-am-i" title={`${session.me.id}: ${session.me.scopes.join(", ")}`}>
+              <SafeText value={session.me.label ?? session.me.id} />
+            </span>
+          </>
         )}
         <button type="button" class="quiet" onClick={() => signOut()}>
           Sign out
@@ -214,7 +219,7 @@ function TenantSwitcher({ tenant }: { tenant: string }) {
   return (
     <>
       <button type="button" class="quiet" onClick={() => (isDialogOpen.value = true)}>
-        {tenant === "" ? "Operator" : `Tenant ${tenant}`}
+        {tenant === "" ? "Operator" : <TenantLabel tenant={tenant} />}
       </button>
       {isDialogOpen.value && (
         <FormDialog

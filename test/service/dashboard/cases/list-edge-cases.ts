@@ -26,7 +26,7 @@ test("a tenant with no locks or jobs sees empty states, with sample code for cre
   await page.getByText("No locks are in use.").waitFor();
   await page.getByText("Tenant nobody").waitFor();
   await visit.checkView("empty");
-  await visit.goto("#/jobs");
+  await page.getByRole("link", { name: "Jobs" }).click();
   await page.getByText("No jobs have run yet.").waitFor();
   await page.getByText(/createCron\(.*cron\.run\(/s).waitFor();
   await visit.checkView("jobs-empty");

@@ -32,7 +32,14 @@ export function ClearOnceKeyDialog({
     onResult(state);
   };
   return (
-    <FormDialog title="Clear this key?" submitLabel="Clear key" danger send={clearOnceKey} onClose={onClose}>
+    <FormDialog
+      title="Clear this key?"
+      tenant={session.tenant}
+      submitLabel="Clear key"
+      danger
+      send={clearOnceKey}
+      onClose={onClose}
+    >
       <p class="dialog-name">
         <SafeText value={key} title={false} />
       </p>

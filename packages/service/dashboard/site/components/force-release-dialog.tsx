@@ -43,6 +43,7 @@ export function ForceReleaseDialog({ session, lock, holder, onClose, onReleased 
   return (
     <FormDialog
       title={holder === undefined ? "Force-release this lock?" : "Force-release this holder's lease?"}
+      tenant={session.tenant}
       submitLabel={holder === undefined ? "Force release" : "Release lease"}
       danger
       disabled={activeLeases.length === 0}

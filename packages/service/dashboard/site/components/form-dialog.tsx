@@ -2,6 +2,7 @@ import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import { ApiError } from "../api/client.ts";
+import { TenantLabel } from "./tenant-label.tsx";
 
 /** `errorMessage` is the error message if submission failed. */
 export function useFormSubmit(submitForm: (form: FormData) => Promise<void>) {
@@ -25,6 +26,8 @@ export function useFormSubmit(submitForm: (form: FormData) => Promise<void>) {
 
 interface FormDialogProps {
   readonly title: string;
+  /** The tenant that the action affects, if any. */
+  readonly tenant?: string | undefined;
   /** The submit button's label. If undefined, the dialog can only be closed. */
   readonly submitLabel: string | undefined;
   /** The close button's label. */
@@ -57,6 +60,7 @@ export function FormDialog(props: FormDialogProps) {
   return (
     <dialog ref={dialogRef} aria-labelledby="dialog-title" onCancel={onClose}>
       <h2 id="dialog-title">{title}</h2>
+      <TenantLabel tenant={props.tenant} />
       <form onSubmit={submit}>
         {children}
         {errorMessage !== "" && (

@@ -57,6 +57,7 @@ export function RunAgainDialog({ session, runs: initialRuns, onClose }: RunAgain
           ? "Run this occurrence again?"
           : `Run ${pluralize(runs.length, "occurrence")} again?`
       }
+      tenant={session.tenant}
       submitLabel={hasRerunResults ? undefined : `Allow ${runs.length === 1 ? "rerun" : "reruns"}`}
       leave={hasRerunResults ? "Close" : "Cancel"}
       disabled={selectedRuns.value.size === 0}

@@ -1,6 +1,7 @@
-import { type Signal, signal } from "@preact/signals";
+import { batch, type Signal, signal } from "@preact/signals";
 import type { Me } from "../../../protocol/index.ts";
 import { Api, ApiError, type Credentials } from "../api/client.ts";
+import { setViewParams, viewParams } from "./url-hash-router.ts";
 
 // The key is stored only for this tab, until the tab closes.
 
@@ -12,7 +13,7 @@ const MAX_RETRY_DELAY_MS = 10_000;
 export interface Session {
   readonly api: Api;
   readonly me: Me;
-  /** The tenant whose locks are shown; "" for the key's own. */
+  /** The tenant whose locks are shown; "" for the service's own. */
   readonly tenant: string;
   readonly canRead: boolean;
   readonly canAdminister: boolean;
@@ -28,7 +29,7 @@ export const outageError: Signal<ApiError | null> = signal(null);
 export async function signIn(credentials: Credentials): Promise<void> {
   if (!/^[\x21-\x7e]+$/.test(credentials.key))
     throw new ApiError(0, "no-key", "Invalid API key. Keys can't contain spaces or special characters.");
-  activateSession(credentials, await createSession(credentials));
+  activateSession(credentials, await createSession(credentials), credentials.tenant !== "");
 }
 
 const SIGN_IN_ERROR_MESSAGES: Readonly<Record<string, string>> = {
@@ -50,17 +51,21 @@ async function createSession(credentials: Credentials): Promise<Session> {
   return {
     api,
     me,
-    tenant: credentials.tenant,
+    tenant: me.tenant ?? "",
     canRead: me.scopes.includes("locks:read"),
     canAdminister: me.scopes.includes("locks:admin"),
   };
 }
 
-function activateSession(credentials: Credentials, newSession: Session): void {
+/** @param shouldUpdateUrl - Whether the session's tenant replaces the one in the URL, which otherwise takes precedence. */
+function activateSession(credentials: Credentials, newSession: Session, shouldUpdateUrl: boolean): void {
   sessionStorage.setItem(STORAGE_KEY, JSON.stringify(credentials));
   signOutReason.value = "";
   outageError.value = null;
-  session.value = newSession;
+  batch(() => {
+    session.value = newSession;
+    if (shouldUpdateUrl) setViewParams({ tenant: newSession.tenant });
+  });
 }
 
 export function signOut(reason = ""): void {
@@ -81,7 +86,9 @@ export async function restoreSession(failureCount = 0): Promise<void> {
   const areCredentialsCurrent = () => sessionStorage.getItem(STORAGE_KEY) === storedCredentials;
   try {
     const newSession = await createSession(credentials);
-    if (areCredentialsCurrent()) activateSession(credentials, newSession);
+    // A URL without a page, such as the API reference's link to the dashboard, resumes the tab's last tenant.
+    const shouldResumeTenant = location.hash === "" && credentials.tenant !== "";
+    if (areCredentialsCurrent()) activateSession(credentials, newSession, shouldResumeTenant);
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     if (!areCredentialsCurrent()) return;
@@ -96,5 +103,10 @@ export async function restoreSession(failureCount = 0): Promise<void> {
 export async function switchTenant(tenant: string): Promise<void> {
   const storedCredentials = sessionStorage.getItem(STORAGE_KEY);
   if (storedCredentials === null) return;
-  await signIn({ ...(JSON.parse(storedCredentials) as Credentials), tenant });
+  const credentials = { ...(JSON.parse(storedCredentials) as Credentials), tenant };
+  const [oldSession, linkedTenant] = [session.value, viewParams.value.tenant];
+  const newSession = await createSession(credentials);
+  // A slow response must not undo a sign-out or a later navigation.
+  if (session.value === oldSession && viewParams.value.tenant === linkedTenant)
+    activateSession(credentials, newSession, true);
 }

@@ -8,7 +8,7 @@ export type Route =
 
 export const route: Signal<Route> = signal(parseRoute(location.hash));
 
-/** List options, such as sort order. Stored after `?` in the fragment so links preserve them. */
+/** The tenant and list options, such as sort order. Stored after `?` in the fragment so links preserve them. */
 export type ViewParams = Readonly<Record<string, string>>;
 
 export const viewParams: Signal<ViewParams> = signal(parseViewParams(location.hash));
@@ -31,9 +31,14 @@ export function setViewParams(changes: ViewParams): void {
   viewParams.value = Object.fromEntries(nextParams);
 }
 
+/** Links include the tenant, so they open the same page when they're copied or opened in a new tab. */
+export function hrefFor(path: string, tenant: string = viewParams.value.tenant ?? ""): string {
+  return tenant === "" ? path : `${path}?${new URLSearchParams({ tenant })}`;
+}
+
 /** Returns link props for a lock or job page. Empty if the name can't be URL-encoded. */
 export function linkTo(resourceType: "locks" | "jobs", name: string): { href: string } | { href?: never } {
-  return name.isWellFormed() ? { href: `#/${resourceType}/${encodeURIComponent(name)}` } : {};
+  return name.isWellFormed() ? { href: hrefFor(`#/${resourceType}/${encodeURIComponent(name)}`) } : {};
 }
 
 function parseViewParams(hash: string): ViewParams {

@@ -3,6 +3,7 @@ import type { CreatedKey, KeyInfo } from "../../../protocol/index.ts";
 import { CreateKeyDialog, KeyCreatedDialog, RevokeDialog } from "../components/api-key-dialogs.tsx";
 import { formatDate, formatDuration, pluralize } from "../components/formatters.ts";
 import { Pager, SearchField, usePagination } from "../components/list-controls.tsx";
+import { TenantLabel } from "../components/tenant-label.tsx";
 import { RelativeTime } from "../components/time-and-lock-labels.tsx";
 import { EmptyState, PageTitle, QueryResult, Table } from "../components/ui-primitives.tsx";
 import { SafeText } from "../components/untrusted-text.tsx";
@@ -117,6 +118,7 @@ function KeyTable({ keys, onRevoke }: { keys: readonly KeyInfo[]; onRevoke: (key
         <tr key={key.id}>
           <th scope="row">
             <SafeText value={key.label} />
+            <TenantLabel tenant={key.tenant} />
             <code class="small muted block">{key.shown}</code>
             <span class="narrow muted small">
               <RelativeTime at={key.lastUsedAt} none="never" />

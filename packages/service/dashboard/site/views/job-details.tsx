@@ -20,7 +20,7 @@ import {
   formatSlotTime,
 } from "../state/run-calendar-grid.ts";
 import type { Session } from "../state/session.ts";
-import { linkTo } from "../state/url-hash-router.ts";
+import { hrefFor, linkTo } from "../state/url-hash-router.ts";
 
 const POLL_OPTIONS = { pollIntervalMs: 10_000, minIntervalMs: 2000 };
 const UNIT_OPTIONS = [
@@ -36,7 +36,7 @@ export function JobView({ session, name }: { session: Session; name: string }) {
   return (
     <>
       <nav aria-label="Back">
-        <a href="#/jobs">← All jobs</a>
+        <a href={hrefFor("#/jobs")}>← All jobs</a>
       </nav>
       <div class="lock-head">
         <PageTitle>

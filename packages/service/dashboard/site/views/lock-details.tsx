@@ -17,6 +17,7 @@ import { SafeText } from "../components/untrusted-text.tsx";
 import { watchLockEvents } from "../state/lock-event-stream.ts";
 import { useQuery } from "../state/poller.ts";
 import type { Session } from "../state/session.ts";
+import { hrefFor } from "../state/url-hash-router.ts";
 
 type Holder = InspectionBody["holders"][number];
 
@@ -66,7 +67,7 @@ export function LockView({ session, name }: { session: Session; name: string }) 
   return (
     <>
       <nav aria-label="Back">
-        <a href="#/">← All locks</a>
+        <a href={hrefFor("#/")}>← All locks</a>
       </nav>
       <div class="lock-head">
         <PageTitle>
