@@ -72,7 +72,10 @@ export function signOut(reason = ""): void {
   sessionStorage.removeItem(STORAGE_KEY);
   signOutReason.value = reason;
   outageError.value = null;
+  // The next key may belong to another tenant. Keep the tenant of a link that the user still needs to open.
+  const isLeavingTenant = reason === "" && viewParams.value.tenant === session.value?.tenant;
   session.value = null;
+  if (isLeavingTenant) setViewParams({ tenant: "" });
 }
 
 /**
