@@ -107,3 +107,22 @@ describe("the service's cleanup for a caller that chose its owner", () => {
     expect(await clientOf(healthy).tryAcquire("a")).not.toBeNull();
   });
 });
+
+it("closing a client that couldn't confirm its reservation spares a retry's lease", async () => {
+  const service = await startInstance("one database");
+  const holder = await clientOf(service).acquire("a");
+  let canAcquire = true;
+  const first = clientOf({
+    fetch: (request) =>
+      canAcquire || !request.url.endsWith("/acquire") ? service.fetch(request) : dropRequest(),
+  });
+  const firstCall = first.acquire("a", { attemptId }).catch(() => null);
+  await sleep(1000);
+  canAcquire = false;
+  await holder.release();
+  await sleep(100);
+  await clientOf(service).acquire("a", { attemptId });
+  await first.close();
+  expect(await firstCall).toBeNull();
+  expect(await clientOf(service).tryAcquire("a")).toBeNull();
+});

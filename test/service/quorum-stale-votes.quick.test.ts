@@ -59,3 +59,17 @@ it("a client can poll a held lock with one attempt ID while a node is down", asy
   });
   expect(await client.tryAcquire("a", options)).not.toBeNull();
 });
+
+it("a waiter with a stale vote keeps its attempt while a rival holds the lock", async () => {
+  const service = await startInstance("a quorum");
+  service.link = ({ node, deliver }) => (node === 2 ? dropRequest() : deliver());
+  const client = clientOf(service);
+  await client.acquire("a", { ttlMs: 5000, renew: false });
+  await sleep(1000);
+  service.link = async ({ node, body, deliver }) => {
+    if (body.includes(',"try",')) return dropRequest();
+    if (node < 2) await sleep(20);
+    return deliver();
+  };
+  expect(await client.request("a", { attemptId: "attempt-of-mine" }, () => "ran")).toBe("ran");
+});

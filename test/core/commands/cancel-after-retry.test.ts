@@ -97,7 +97,7 @@ it("Redis protects any number of adopted permits, and forgets each when its leas
   for (const [i, lease] of leases.entries()) {
     await lease.release();
     const record = String(await nodes[0]?.command("GET", recordKey));
-    expect(/\tadopted ([^\t]+)/.exec(record)?.[1]?.split(" ") ?? []).toEqual(ids.slice(i + 1));
+    expect(/ \+([^,]+)/.exec(record)?.[1]?.split("+") ?? []).toEqual(ids.slice(i + 1));
   }
 });
 

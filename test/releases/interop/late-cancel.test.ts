@@ -19,18 +19,6 @@ forEachRelease("a late cancel alongside an earlier version", (f, [release, curre
     commands: storeConnection(createStoreForVersion(current, f), "holdfast").commands,
   });
 
-  if (release.name === "prerelease 1") {
-    it("can't read an adopted lease's record, and doesn't grant its lock", async () => {
-      const { name, oldLocks, newLocks, commands } = connect();
-      await commands.acquire(mutex(name), claim, terms, "try", 0, {});
-      const lease = await newLocks.acquire(name, { attemptId: claim.attempt });
-      await expect(oldLocks.tryAcquire(name)).rejects.toMatchObject({ code: "refused" });
-      await lease.release();
-      expect(await oldLocks.tryAcquire(name)).not.toBeNull();
-    });
-    return;
-  }
-
   it("spares an adopted lease after that version rewrites the record", async () => {
     const { name, oldLocks, newLocks, commands } = connect();
     await commands.acquire(mutex(name), claim, terms, "try", 0, {});

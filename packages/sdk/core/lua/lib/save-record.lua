@@ -1,6 +1,6 @@
 -- Writes the record if it changed. This SET is the script's commit point.
-local Adopted = require('locks.adopted-leases')
 local Form = require('locks.delimited')
+local Marks = require('locks.lease-marks')
 local Ttl = require('locks.ttl')
 local Overflow = require('locks.holder-overflow')
 local Record = require('locks.lock-record')
@@ -14,7 +14,7 @@ local function set_record(lock, ...)
 end
 
 function Save.record(lock)
-  Adopted.prune(lock.record)
+  Marks.update(lock.record)
   Overflow.forget_hidden(lock)
   Overflow.make_room(lock)
   local ttl_ms = Ttl.renew(lock)
@@ -24,7 +24,7 @@ end
 
 -- For changes that only remove a holder. They never need a longer TTL, so this skips reading the clock.
 function Save.keeping_ttl(lock)
-  Adopted.prune(lock.record)
+  Marks.update(lock.record)
   Overflow.forget_hidden(lock)
   set_record(lock, 'KEEPTTL')
   Overflow.clean_up(lock)

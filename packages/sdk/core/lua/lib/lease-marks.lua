@@ -1,0 +1,55 @@
+-- Marks tell a cancel who may have received a lease. There are two kinds:
+--
+--   +attempt               The lease is adopted: a call with the same attempt ID but another owner has
+--                          received it. The lease keeps the first call's owner, whose cancel must not end it.
+--   +=fence:expiry:nonce   The lease is that waiter's unconfirmed reservation. Earlier versions confirm it
+--                          without removing the mark, but they change its expiry.
+--
+-- All marks are stored as one entry in front of `broken`, where every earlier version ignores them. Legacy
+-- clients would reject an extra field. Decoding removes the entry, so it evicts nothing from the list.
+local Form = require('locks.delimited')
+
+local Marks = {}
+
+function Marks.is_adopted(record, attempt)
+  return string.find(record.marks .. '+', '+' .. attempt .. '+', 1, true)
+end
+
+function Marks.adopt(record, attempt)
+  if not Marks.is_adopted(record, attempt) then record.marks = record.marks .. '+' .. attempt end
+end
+
+local function reservation_prefix(holder)
+  return '=' .. Form.digits(holder.fence) .. ':' .. Form.digits(holder.expires_at) .. ':'
+end
+
+-- Updates the marks to match the holders. Call before Overflow.forget_hidden, since it reads `hidden`.
+function Marks.update(record)
+  local marks, is_in_record = { '' }, {}
+  for _, holder in ipairs(record.holders) do
+    is_in_record[holder.attempt] = true
+    if holder.reserved_for then table.insert(marks, reservation_prefix(holder) .. holder.reserved_for) end
+  end
+  for attempt in string.gmatch(record.marks, '%+([^+=]+)') do
+    local is_in_overflow = record.overflow_weight > 0 and not record.hidden[attempt]
+    if is_in_record[attempt] or is_in_overflow then table.insert(marks, attempt) end
+  end
+  record.marks = table.concat(marks, '+')
+end
+
+function Marks.decode(record)
+  record.marks = ''
+  if not string.find(record.broken, '+', 1, true) then return end
+  -- An earlier version may have added entries in front.
+  local before, marks, after = string.match(record.broken, '^([^+]*)([^,]*),?(.*)$')
+  record.marks, record.broken = marks, before .. after
+  for _, holder in ipairs(record.holders) do
+    holder.reserved_for = string.match(marks, reservation_prefix(holder) .. '([^+]+)')
+  end
+end
+
+function Marks.encode(record, stored)
+  if record.marks ~= '' then stored.broken = record.marks .. ',' .. record.broken end
+end
+
+return Marks
