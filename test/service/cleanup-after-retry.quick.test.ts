@@ -126,3 +126,17 @@ it("closing a client that couldn't confirm its reservation spares a retry's leas
   expect(await firstCall).toBeNull();
   expect(await clientOf(service).tryAcquire("a")).toBeNull();
 });
+
+it("releaseAll releases a short lease that came from a wake-up once it has been extended", async () => {
+  const service = await startInstance("one database");
+  const holder = await clientOf(service).acquire("a");
+  const client = clientOf(service);
+  const pendingLease = client.acquire("a", { attemptId, ttlMs: 2000 });
+  await sleep(1000);
+  await holder.release();
+  await (await pendingLease).extend(30_000);
+  // A withdrawal would spare the lease once it's adopted.
+  await clientOf(service).acquire("a", { attemptId });
+  await client.releaseAll();
+  expect(await clientOf(service).tryAcquire("a")).not.toBeNull();
+});

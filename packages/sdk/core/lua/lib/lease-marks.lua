@@ -7,6 +7,7 @@
 --
 -- All marks are stored as one entry in front of `broken`, where every earlier version ignores them. Legacy
 -- clients would reject an extra field. Decoding removes the entry, so it evicts nothing from the list.
+-- Earlier versions drop it if they add 16 entries before this version saves the record again.
 local Form = require('locks.delimited')
 
 local Marks = {}
