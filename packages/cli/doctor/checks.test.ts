@@ -171,5 +171,7 @@ it("doctor checks every command in the documented ACL rule for locks", () => {
   const listed = [...rules.matchAll(/\+(\w+)/g)].map(([, name = ""]) => name.toUpperCase());
   // Other checks cover these commands.
   const elsewhere = ["EVAL", "EVALSHA", "RESTORE", "SUBSCRIBE", "PUBLISH"];
-  expect([...REQUIRED_COMMANDS, ...elsewhere].sort()).toEqual(listed.sort());
+  // Locks work without PTTL, so doctor must keep accepting users that lack it.
+  const forOnceKeys = ["PTTL"];
+  expect([...REQUIRED_COMMANDS, ...elsewhere, ...forOnceKeys].sort()).toEqual(listed.sort());
 });
