@@ -1,13 +1,10 @@
-import { expect, it, onTestFinished, vi } from "vitest";
+import { expect, it } from "vitest";
 import { idempotent } from "../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
-import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { sourcesAt } from "./fault-injection/code-samples.ts";
-import { writePageModules } from "./write-snippet-modules.ts";
 
-// The samples in the double-click guide. http/adapters/double-click-recipe.test.ts also runs the script in a browser.
+// The double-click guide's script. http/adapters/double-click-recipe.test.ts also runs it in a browser.
 
-const { write } = writePageModules([]);
 const codeOf = (id: string) => sourcesAt(id)[0]?.code ?? "";
 
 /** Runs the guide's script on a mock page. */
@@ -89,20 +86,4 @@ it("the double-click sample suggests a retry after a network error or while the 
   expect(slow.output.textContent).toContain("try again");
   finished.resolve(Response.json({ order: 1 }));
   await Promise.all(clicks);
-});
-
-onEveryEngine("the double-click guide's Server Action", (f) => {
-  it("rejects a File as the idempotency key, because all files would map to the same key", async () => {
-    vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
-    vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
-    const log = vi.spyOn(console, "log").mockImplementation(() => {});
-    onTestFinished(() => {
-      vi.unstubAllEnvs();
-      log.mockRestore();
-    });
-    const { buy } = await import(write(`${crypto.randomUUID()}.ts`, codeOf("double-click-create-once")));
-    const form = new FormData();
-    form.set("key", new File([], "key.txt"));
-    await expect(buy(form)).rejects.toThrow("no key");
-  });
 });

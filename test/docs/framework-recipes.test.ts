@@ -13,6 +13,8 @@ const load = (id: string) => loadRecipe(id, RECIPES[id] as RecipeSpec);
 const samples = {
   guide: await load("double-click-create-once"),
   example: await load("examples/next/app/buy/page.tsx"),
+  guideRoute: await load("double-click-form-data"),
+  exampleRoute: await load("examples/next/app/checkout/route.ts"),
   svelteKit: await load("sveltekit-form-action"),
   nuxt: await load("nuxt"),
 };
@@ -29,17 +31,34 @@ onEveryEngine("framework samples", (f) => {
   async function start(name: keyof typeof samples) {
     vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
     vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
+    vi.stubEnv("SHOP_URL", "https://shop.test");
     const work = vi.fn(async () => {});
     const { modules, globals } = mockEnvironment(() => {}, new Shutdown());
     const fetch = () => work().then(() => new Response("1"));
     const console = { log() {}, error() {} };
     const app = await samples[name]({ modules, globals: { ...globals, work, fetch, console } });
-    // Don't count the orders from the guide's demo.
-    work.mockClear();
     return { app, work, key: crypto.randomUUID() };
   }
 
+  it.each(["guideRoute", "exampleRoute"] as const)(
+    "%s places one order per item if a changed form reuses its key",
+    async (name) => {
+      const { app, work, key } = await start(name);
+      for (const item of ["book", "book", "lamp"])
+        expect((await app.POST(formRequest(key, item))).status).toBe(303);
+      expect((await app.POST(formRequest("", "book"))).status).toBe(400);
+      expect(work).toHaveBeenCalledTimes(2);
+    },
+  );
+
   describe.each(["guide", "example"] as const)("the %s's Server Action", (name) => {
+    it("rejects a File as the key, because all files would map to the same key", async () => {
+      const { app, key } = await start(name);
+      const form = await formRequest(key, "book").formData();
+      form.set("key", new File([], "key.txt"));
+      await expect(app.buy(form)).rejects.toThrow("no key");
+    });
+
     it("places one order per item if a changed form reuses its key", async () => {
       const { app, work, key } = await start(name);
       const totals = [];

@@ -39,6 +39,7 @@ export function librariesOf(markdown: string): string[] {
   const installArgs = [...markdown.matchAll(/\bnpm install ([^\n`#(&<]+)/g)].flatMap(([, names = ""]) =>
     names.split(/\s+/),
   );
+  if (markdown.includes("npx create-next-app")) installArgs.push("next", "react", "react-dom");
   return [...new Set(installArgs)].filter(
     (name) => /^(@[\w-]+\/)?[\w.-]+$/.test(name) && !/^(-|holdfast$)/.test(name),
   );

@@ -138,6 +138,8 @@ async function folderOf(
     skipLibCheck:
       !hasNewImports(platform, sources) && ![...files.keys()].some((path) => path.endsWith(".d.ts")),
     ...OPTIONS[platform as keyof typeof OPTIONS],
+    // This Next.js route omits extensions, because Turbopack doesn't resolve `.js` to a `.ts` file.
+    ...(files.has("vitest/src/route.ts") && { module: BUNDLED.module }),
   };
   const linked = libraries.filter((name) => name !== CLOUDFLARE_PLUGIN);
   await installPackage(folder, [...new Set([...linked, "@types/node", "vitest"])]);

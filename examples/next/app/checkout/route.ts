@@ -1,5 +1,13 @@
 import { idempotent, idempotentRun } from "holdfast/idempotency";
 
+// The Back button can restore the form with its old key. Hashing the text fields makes a changed form a new order.
+async function formKey(request: Request) {
+  const form = await request.formData();
+  if (!form.get("key")) return undefined;
+  const fields = new TextEncoder().encode(JSON.stringify([...form]));
+  return new Uint8Array(await crypto.subtle.digest("SHA-256", fields)).join("-");
+}
+
 // Handles a plain HTML form. Its hidden `key` field gets a new value each time the form is rendered.
 export const POST = idempotent(
   async (request: Request) => {
@@ -10,7 +18,7 @@ export const POST = idempotent(
     return Response.redirect(`${process.env.SHOP_URL}/thanks/${await order.text()}`, 303);
   },
   {
-    key: async (request) => (await request.formData()).get("key")?.toString(),
+    key: formKey,
     // This shop has no accounts. If yours does, return the user's ID.
     scope: () => "guests",
     // The browser shows the second click's response, so make that request wait for the first.
