@@ -4,7 +4,7 @@ import { idempotent, idempotentRun } from "holdfast/idempotency";
 async function formKey(request: Request) {
   const form = await request.formData();
   if (!form.get("key")) return undefined;
-  const fields = new TextEncoder().encode(JSON.stringify([...form]));
+  const fields = new TextEncoder().encode(JSON.stringify([form.get("key"), form.get("item")]));
   return new Uint8Array(await crypto.subtle.digest("SHA-256", fields)).join("-");
 }
 
