@@ -1,6 +1,6 @@
 import { idempotent, idempotentRun } from "holdfast/idempotency";
 
-// The Back button can restore the form with its old key. Hashing the text fields makes a changed form a new order.
+// The Back button can restore the form with its old key. Hashing the order's fields makes a changed form a new order.
 async function formKey(request: Request) {
   const form = await request.formData();
   if (!form.get("key")) return undefined;
