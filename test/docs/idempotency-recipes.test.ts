@@ -56,6 +56,18 @@ onEveryEngine("the idempotency guide", (f) => {
     vi.restoreAllMocks();
   });
 
+  it("the Next.js route replays the first order if a request is sent twice", async () => {
+    const { POST } = await import(
+      write("orders-replay.ts", sourcesAt("idempotency-ordering")[0]?.code ?? "")
+    );
+    const headers = { authorization: "Bearer ann", "idempotency-key": crypto.randomUUID() };
+    const send = (): Promise<Response> =>
+      POST(new Request("https://shop.test/orders", { method: "POST", headers, body: '{"item":"book"}' }));
+    const [first, second] = [await send(), await send()];
+    expect([second.status, second.headers.get("idempotent-replayed")]).toEqual([201, "true"]);
+    expect(await second.json()).toEqual(await first.json());
+  });
+
   describe.each(Object.entries(ROUTES))("%s", (_, load) => {
     it.each([undefined, "null", "{}", "{"])(
       "returns 400 and then accepts the corrected request if the body is %s",
