@@ -56,6 +56,13 @@ onEveryEngine("the Next.js form samples", (f) => {
       expect(work).toHaveBeenCalledOnce();
     });
 
+    it("returns 400 if the body isn't a form", async () => {
+      const { app, request } = await openForm(name);
+      const text = new Request(request({ item: "book" }), { headers: { "content-type": "text/plain" } });
+      expect((await app.POST(text)).status).toBe(400);
+      expect((await app.POST(request({ item: "book" }))).status).toBe(303);
+    });
+
     it("places no second order if only a CSRF token changes", async () => {
       const { app, work, request } = await openForm(name);
       const submit = async (csrf: string) => (await app.POST(request({ item: "book", csrf }))).status;

@@ -36,6 +36,7 @@ export const EXCLUDED_SAMPLES: Readonly<Record<string, readonly string[]>> = {
     "cron-create-cron-over",
     "cron-vercel-handle-schedule",
     "double-click-page",
+    "double-click-error-page",
     "durable-object-binding",
     "durable-object-second-worker",
     "durable-object-location-hint",

@@ -246,6 +246,20 @@ describe.each(Object.entries(SERVERS))("an idempotent route in %s", (form, start
     });
 
   if (form === "Next.js")
+    it("places one order when a Server Action is retried after a lost response in Chromium", async () => {
+      const item = shop.add();
+      const { page } = await openForm(`${url}/buy?item=${item.name}`);
+      await page.route(page.url(), (route) => route.fetch().then(() => route.abort()), { times: 1 });
+      await page.getByRole("button", { name: "Buy" }).click();
+      // Next.js's default error page offers Reload, which would generate a new key.
+      await page.getByRole("button", { name: /Try again|Reload/ }).click();
+      expect(item.orders).toBe(1);
+      await page.getByRole("button", { name: "Buy" }).click();
+      await page.getByText("Thank you").waitFor();
+      expect(item.orders).toBe(1);
+    });
+
+  if (form === "Next.js")
     it("places a new order when a Server Action's form is changed after going back in Chromium", async () => {
       const [book, lamp] = [shop.add(), shop.add()];
       const { page } = await openForm(`${url}/buy?item=${book.name}`);

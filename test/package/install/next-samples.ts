@@ -14,6 +14,7 @@ const FILES = {
   "app/checkout/route.ts": sample("double-click-form-data"),
   "app/buy/actions.ts": sample("double-click-create-once"),
   "app/buy/page.tsx": sample("double-click-page"),
+  "app/buy/error.tsx": sample("double-click-error-page"),
   "app/orders/route.ts": sample("idempotency-ordering"),
   "app/cron/reminders/route.ts": sample("cron-vercel-route"),
   "app/cron/after/route.ts": `${sample("cron-vercel-after")}async function sendReminders() {}`,

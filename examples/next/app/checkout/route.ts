@@ -2,8 +2,8 @@ import { idempotent, idempotentRun } from "holdfast/idempotency";
 
 // The Back button can restore the form with its old key. Hashing the order's fields makes a changed form a new order.
 async function formKey(request: Request) {
-  const form = await request.formData();
-  if (!form.get("key")) return undefined;
+  const form = await request.formData().catch(() => undefined);
+  if (!form?.get("key")) return undefined;
   const fields = new TextEncoder().encode(JSON.stringify([form.get("key"), form.get("item")]));
   return new Uint8Array(await crypto.subtle.digest("SHA-256", fields)).join("-");
 }
