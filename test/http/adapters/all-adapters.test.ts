@@ -248,13 +248,18 @@ describe.each(Object.entries(SERVERS))("an idempotent route in %s", (form, start
   if (form === "Next.js")
     it("places one order when a Server Action is retried after a lost response in Chromium", async () => {
       const item = shop.add();
-      const { page } = await openForm(`${url}/buy?item=${item.name}`);
+      const { page } = await openForm(`${url}/buy`);
+      const buy = async () => {
+        await page.getByRole("textbox").fill(item.name);
+        await page.getByRole("button", { name: "Buy" }).click();
+      };
       await page.route(page.url(), (route) => route.fetch().then(() => route.abort()), { times: 1 });
-      await page.getByRole("button", { name: "Buy" }).click();
+      await buy();
       // Next.js's default error page offers Reload, which would generate a new key.
       await page.getByRole("button", { name: /Try again|Reload/ }).click();
-      expect(item.orders).toBe(1);
-      await page.getByRole("button", { name: "Buy" }).click();
+      // A default item would let the customer order something else by accident.
+      expect([item.orders, await page.getByRole("textbox").inputValue()]).toEqual([1, ""]);
+      await buy();
       await page.getByText("Thank you").waitFor();
       expect(item.orders).toBe(1);
     });

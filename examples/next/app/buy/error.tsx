@@ -4,7 +4,7 @@
 export default function Retry({ reset }: { reset: () => void }) {
   return (
     <button type="button" onClick={reset}>
-      Try again
+      Try again with the same details
     </button>
   );
 }
