@@ -19,8 +19,16 @@ const samples = {
   nuxt: await load("nuxt"),
 };
 
-const formRequest = (key: string, item: string) =>
-  new Request("https://shop.test/buy", { method: "POST", body: new URLSearchParams({ key, item }) });
+const formRequest = (key: string, item: string, otherFields: Record<string, string> = {}) =>
+  new Request("https://shop.test/buy", {
+    method: "POST",
+    body: new URLSearchParams({ key, item, ...otherFields }),
+  });
+
+/** Like the real `redirect`, this ends the action by throwing. */
+function redirect(location: string): never {
+  throw Object.assign(new Error("NEXT_REDIRECT"), { location });
+}
 
 onEveryEngine("framework samples", (f) => {
   afterEach(() => {
@@ -28,7 +36,7 @@ onEveryEngine("framework samples", (f) => {
     vi.restoreAllMocks();
   });
 
-  async function start(name: keyof typeof samples) {
+  async function start(name: keyof typeof samples, mocks: Record<string, object> = {}) {
     vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
     vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
     vi.stubEnv("SHOP_URL", "https://shop.test");
@@ -36,7 +44,10 @@ onEveryEngine("framework samples", (f) => {
     const { modules, globals } = mockEnvironment(() => {}, new Shutdown());
     const fetch = () => work().then(() => new Response("1"));
     const console = { log() {}, error() {} };
-    const app = await samples[name]({ modules, globals: { ...globals, work, fetch, console } });
+    const app = await samples[name]({
+      modules: { ...modules, ...mocks },
+      globals: { ...globals, work, fetch, console },
+    });
     return { app, work, key: crypto.randomUUID() };
   }
 
@@ -47,6 +58,48 @@ onEveryEngine("framework samples", (f) => {
       for (const item of ["book", "book", "lamp"])
         expect((await app.POST(formRequest(key, item))).status).toBe(303);
       expect((await app.POST(formRequest("", "book"))).status).toBe(400);
+      expect(work).toHaveBeenCalledTimes(2);
+    },
+  );
+
+  describe.each([
+    ["guideRoute", "/orders/1"],
+    ["exampleRoute", "https://shop.test/thanks/1"],
+  ] as const)("%s", (name, confirmation) => {
+    it("redirects to the same order after a double-click", async () => {
+      const { app, work, key } = await start(name);
+      const click = async () => (await app.POST(formRequest(key, "book"))).headers.get("location");
+      expect(await Promise.all([click(), click()])).toEqual([confirmation, confirmation]);
+      expect(work).toHaveBeenCalledOnce();
+    });
+
+    it("returns 400 if the body isn't a form", async () => {
+      const { app, key } = await start(name);
+      const text = new Request(formRequest(key, "book"), { headers: { "content-type": "text/plain" } });
+      expect((await app.POST(text)).status).toBe(400);
+      expect((await app.POST(formRequest(key, "book"))).status).toBe(303);
+    });
+
+    it("places no second order if only a CSRF token changes", async () => {
+      const { app, work, key } = await start(name);
+      const submit = async (csrf: string) => (await app.POST(formRequest(key, "book", { csrf }))).status;
+      expect([await submit("old"), await submit("old"), await submit("new")]).toEqual([303, 303, 422]);
+      expect(work).toHaveBeenCalledOnce();
+    });
+  });
+
+  it.each([
+    ["guide", "/orders/1"],
+    ["example", "/buy?order=1"],
+  ] as const)(
+    "the %s's action keeps the key and allows a retry if the order fails",
+    async (name, confirmation) => {
+      const { app, work, key } = await start(name, { "next/navigation": { redirect } });
+      const click = async () => app.buy(await formRequest(key, "pen & ink").formData());
+      work.mockRejectedValueOnce(new Error("The shop is down."));
+      await expect(click()).rejects.toMatchObject({ location: `/buy?key=${key}&item=pen+%26+ink` });
+      await expect(click()).rejects.toMatchObject({ location: confirmation });
+      await expect(click()).rejects.toMatchObject({ location: confirmation });
       expect(work).toHaveBeenCalledTimes(2);
     },
   );

@@ -88,7 +88,12 @@ export function mockEnvironment(
           throw new SvelteKitRedirect(status, location);
         },
       },
-      "next/navigation": { redirect: noop },
+      "next/navigation": {
+        redirect(location: string) {
+          // A redirect back to the form with its key tells the customer that the order failed.
+          if (location.includes("?key=")) throw new Error(location);
+        },
+      },
       "next/server": { connection: noop, after: register },
       "@nestjs/schedule": { Cron: () => noop, CronExpression: { EVERY_DAY_AT_3AM: "0 03 * * *" } },
       "@netlify/functions": { schedule: (_schedule: string, handler: unknown) => handler },

@@ -110,8 +110,6 @@ const nestBootstrap = (module: string) => ({
   start: `import { NestFactory } from "@nestjs/core";
     await (await NestFactory.create(${module}, { logger: console })).listen(3000);`,
 });
-/** A redirect back to the form tells the customer that the order failed. */
-const failsByRedirect = edit("if (!order) redirect(", "if (!order) throw new Error(");
 const notRenewed = skipFault("the work is slow", "Like the original, it does not renew.");
 /** A server closes its client on shutdown, not after each call. */
 const keepClientOpen = edit("await locks.close()", "Promise.resolve()");
@@ -152,7 +150,7 @@ export const RECIPES: Readonly<Record<string, RecipeSpec>> = {
   "examples/cloudflare-worker/src/scheduled.ts": job(fireCronTrigger),
   "examples/deno-deploy/cron.ts": job(fireCronTick, edit("* * * * *", DAILY_CRON)),
   "examples/deno-deploy/main.ts": once(callRegisteredHandler),
-  "examples/next/app/buy/page.tsx": once(callServerAction, failsByRedirect, requiresId),
+  "examples/next/app/buy/page.tsx": once(callServerAction, requiresId),
   "examples/next/app/checkout/route.ts": once(postForm, neverRetries),
   "examples/next/app/cron/report/route.ts": job(get),
   "examples/next/app/invoices/[id]/pay/route.ts": once(post),
@@ -212,7 +210,7 @@ export const RECIPES: Readonly<Record<string, RecipeSpec>> = {
   "chat-stream-text": serialized(sendChatMessage),
   "debounce": concurrent((app) => app.debounce("index", 1000, work), skipsDuplicates),
   "double-click-form-data": once(postForm, insertWorkBefore('console.log("ordering"'), neverRetries),
-  "double-click-create-once": once(callServerAction, failsByRedirect, insertWorkInto("async () =>"), requiresId),
+  "double-click-create-once": once(callServerAction, insertWorkInto("async () =>"), requiresId),
   "durable-object-worker > cloudflareCron": job(fireCronTrigger, insertWorkBefore('console.log("sending'), noNamespace),
   "durable-object-worker > handleEvent": once(callWorker, insertWorkBefore('console.log("handling'), noNamespace),
   "durable-object-get-locks": serialized((app) => app.getLocks().request("42", work), noNamespace),
