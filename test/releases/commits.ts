@@ -15,6 +15,7 @@ export const RELEASE_COMMITS = {
   "prerelease 13": "7dd7519a",
   "prerelease 14": "b2fad3d3",
   "prerelease 15": "0ee20c0a",
+  "prerelease 16": "09f9eefe",
 } as const;
 
 export type ReleaseName = keyof typeof RELEASE_COMMITS;
@@ -23,4 +24,4 @@ export type ReleaseName = keyof typeof RELEASE_COMMITS;
  * The commit whose tests the last-release check runs: the last release, or the end of a later series that only reworded
  * messages or test titles, or renamed internals. See docs/maintainers/testing.md before you move it.
  */
-export const BASELINE = "0ee20c0a";
+export const BASELINE = "09f9eefe";

@@ -7,10 +7,4 @@ export type KnownFailure = readonly [test: RegExp, error: RegExp, reason: string
  * Tests from the last release that fail against the current code, each with the reason its expectation was wrong.
  * docs/upgrading.md explains what users must do. Moving the baseline empties this list.
  */
-export const KNOWN_FAILURES: readonly KnownFailure[] = [
-  [
-    /quorum-acquire.* votes for different tries of one attempt don't add up to a majority/,
-    /status: 'ended'.* to match object .*status: 'held'/,
-    "After `held`, a waiter kept polling and extending its own stale vote, so waiters deadlocked on a free lock.",
-  ],
-];
+export const KNOWN_FAILURES: readonly KnownFailure[] = [];
