@@ -141,7 +141,7 @@ export const GUARANTEE_MUTATIONS: MutationsByFile = {
       seed: 471,
     },
   },
-  "core/kinds/acquire-all.ts": {
+  "core/kinds/acquire-all-attempt.ts": {
     "token-of-one-shard": {
       description:
         "A lease of several names has the greatest of their tokens, which the other names do not know.",

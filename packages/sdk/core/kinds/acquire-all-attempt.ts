@@ -1,0 +1,241 @@
+import { DAY_MS } from "../argument-limits.ts";
+import {
+  type Deadline,
+  instant,
+  leaseValidityMs,
+  msUntil,
+  raceTimeout,
+  requestTimeoutMs,
+  sleep,
+} from "../clock.ts";
+import { type AttemptTerms, type Claim, mutex, UNQUEUED_TERMS } from "../commands/acquire-attempt-fields.ts";
+import type { LockCommands } from "../commands/lock-commands.ts";
+import { attemptEndedError, MissedLeaseError } from "../errors.ts";
+import { combineExtendReplies, extendLocks } from "../lease/extend.ts";
+import { type HeldLease, MAX_RELEASE_WAIT_MS, startLease } from "../lease/held-lease.ts";
+import { acquire } from "../queue/acquire.ts";
+import { createClaim } from "../queue/acquire-attempt.ts";
+import type { AcquireCall } from "../queue/acquire-call.ts";
+import { ensureFullTtl } from "../queue/ensure-full-ttl.ts";
+import type { WaitContext } from "../queue/wait-context.ts";
+import { retryOptionsWithin } from "../store/retry.ts";
+import type { RunOptions } from "../store/store.ts";
+
+export type SendAcquireAll = LockCommands["acquireAll"];
+
+/** One attempt to acquire multiple locks as one lease. If it fails, `acquireAll` cancels it and may start another. */
+export class AcquireAllAttempt {
+  /** Whether the attempt is waiting for one of its locks, or failed while doing so. */
+  isWaitingForLock = false;
+  readonly #waitContext: WaitContext<LockCommands>;
+  readonly #acquireCall: AcquireCall;
+  readonly #names: readonly string[];
+  readonly #attemptTerms: AttemptTerms;
+  readonly #sendWithPiggyback: SendAcquireAll | undefined;
+  readonly #ownClaim: Claim;
+  /** Has an earlier call's owner token if this call adopted one of its locks. */
+  #claim: Claim;
+  /** Covers the locks acquired so far, in order. */
+  #lease: HeldLease | undefined;
+  /** Number of grants that make up the lease. */
+  #grantCount = 0;
+  /** Number of multi-lock requests the server may still execute. */
+  #pendingRequestCount = 0;
+
+  constructor(
+    waitContext: WaitContext<LockCommands>,
+    acquireCall: AcquireCall,
+    names: readonly string[],
+    sendWithPiggyback?: SendAcquireAll,
+  ) {
+    const { ttlMs, claimMs, lockDelayMs, metadataJson } = acquireCall.options;
+    this.#waitContext = waitContext;
+    this.#acquireCall = acquireCall;
+    this.#names = names;
+    this.#sendWithPiggyback = sendWithPiggyback;
+    this.#attemptTerms = { ...UNQUEUED_TERMS, ttlMs, claimMs, lockDelayMs, metadata: metadataJson };
+    this.#ownClaim = createClaim(waitContext, acquireCall.options);
+    this.#claim = this.#ownClaim;
+  }
+
+  async run(): Promise<HeldLease> {
+    if (this.#sendWithPiggyback) await this.#acquireWithPiggyback();
+    else {
+      await this.#acquireInOrder(this.#names);
+      if (this.#grantCount > 1) await this.#mergeGrants();
+    }
+    return this.#lease as HeldLease;
+  }
+
+  async cancel(): Promise<void> {
+    if (this.#lease && this.#acquireCall.options.attemptId !== undefined) {
+      // A retry may adopt these locks. A cancel request spares them in that case, but a release wouldn't.
+      this.#lease.leaseState.finish();
+      return raceTimeout(this.#waitContext.clock, MAX_RELEASE_WAIT_MS, this.#cancelRequests(), undefined);
+    }
+    if (this.#pendingRequestCount > 0) void this.#cancelRequests();
+    await this.#lease?.leave();
+  }
+
+  /** A call only holds locks that sort before the one it's waiting for, so two calls can't deadlock. */
+  async #acquireInOrder(names: readonly string[]): Promise<void> {
+    const send = () => this.#sendAcquireAll(names);
+    const freeLockCount = names.length > 1 ? await this.#acquireCall.keepRunningUntilReply(send) : 0;
+    const busyLockName = names[freeLockCount];
+    if (busyLockName === undefined) return;
+    await this.#acquireInOrder(names.slice(0, freeLockCount));
+    await this.#waitFor(busyLockName);
+    await this.#acquireInOrder(names.slice(freeLockCount + 1));
+  }
+
+  /**
+   * Like `#acquireInOrder`, but requests all the locks again after each wait, including those already held. The last
+   * request then covers every lock, so it can run the piggybacked work and `#mergeGrants` isn't needed. Only
+   * `transaction` uses this, and it already keeps a canceled Worker request running.
+   */
+  async #acquireWithPiggyback(): Promise<void> {
+    for (;;) {
+      const freeLockCount = await this.#sendAcquireAll(this.#names);
+      const busyLockName = this.#names[freeLockCount];
+      if (busyLockName === undefined) return;
+      const heldLockCount = this.#lease?.names.length ?? 0;
+      if (freeLockCount < heldLockCount) throw new MissedLeaseError(busyLockName);
+      await this.#acquireInOrder(this.#names.slice(heldLockCount, freeLockCount));
+      await this.#waitFor(busyLockName);
+    }
+  }
+
+  /**
+   * Returns `names.length` if it acquired all the locks. Otherwise, it acquires none and returns the index of the busy
+   * lock, or 0 if the locks are in different slots.
+   */
+  async #sendAcquireAll(names: readonly string[]): Promise<number> {
+    const { clock, commands } = this.#waitContext;
+    const acquireCall = this.#acquireCall;
+    const { attemptId, signal, ttlMs, waitMs } = acquireCall.options;
+    const [firstName = ""] = names;
+    const coversAllNames = names.length === this.#names.length;
+    const sendAcquireAll = (coversAllNames && this.#sendWithPiggyback) || commands.acquireAll.bind(commands);
+    const claim = coversAllNames ? this.#ownClaim : this.#claim;
+    for (;;) {
+      let sentAt = acquireCall.started;
+      const runOptions: RunOptions = {
+        signal,
+        ...(waitMs > 0 ? acquireCall.waitTimeouts() : { budgetMs: ttlMs, patienceMs: 0 }),
+        attemptMs: requestTimeoutMs(ttlMs),
+      };
+      const onSend = () => {
+        sentAt = instant(clock);
+        this.#pendingRequestCount++;
+        acquireCall.outageDetector.onSend();
+      };
+      const reply = await sendAcquireAll(names, claim, this.#attemptTerms, { ...runOptions, onSend });
+      acquireCall.outageDetector.onReply();
+      if (reply.status === "apart") return 0;
+      if (reply.status === "ended") throw attemptEndedError(firstName, attemptId);
+      if (reply.status === "granted") {
+        const { owner, fences, remainingMs } = reply;
+        const grant = { names, claim: { ...this.#claim, owner }, ttlMs, sentAt, remainingMs };
+        const deadline = await ensureFullTtl(this.#waitContext, grant, runOptions);
+        if (coversAllNames && this.#lease) this.#replaceLease(fences, deadline);
+        else this.#addGrant(owner, fences, deadline);
+        this.#pendingRequestCount--;
+        return names.length;
+      }
+      if (!reply.unsettled) this.#pendingRequestCount--;
+      acquireCall.recordBusy({ ...reply, name: names[reply.blocked] ?? firstName, position: 0 });
+      if (acquireCall.leftMs() <= 0) throw acquireCall.timeoutError(firstName);
+      if (reply.retryInMs === undefined) return reply.blocked;
+      // A quorum has no queue to wait in, so sleep and try again.
+      await sleep(clock, Math.min(reply.retryInMs, acquireCall.leftMs()), signal);
+    }
+  }
+
+  async #waitFor(name: string): Promise<void> {
+    const options = {
+      ...this.#acquireCall.options,
+      waitMs: Math.max(this.#acquireCall.leftMs(), 0),
+      maxHoldMs: 0,
+    };
+    this.isWaitingForLock = true;
+    const { owner, fence, leaseState } = await acquire(this.#waitContext, mutex(name), options, this.#claim);
+    this.isWaitingForLock = false;
+    this.#addGrant(owner, [fence], leaseState.deadline);
+    leaseState.finish();
+  }
+
+  #addGrant(owner: string, addedFences: readonly number[], addedDeadline: Deadline): void {
+    const { clock } = this.#waitContext;
+    // Use the store's owner token, not ours. If the caller reused an `attemptId`, the store returns the original token.
+    this.#claim = { ...this.#claim, owner };
+    this.#grantCount++;
+    const previousLeaseState = this.#lease?.leaseState;
+    const deadline = previousLeaseState
+      ? { from: instant(clock), ms: Math.min(previousLeaseState.budgetMs(), msUntil(clock, addedDeadline)) }
+      : addedDeadline;
+    this.#replaceLease([...(previousLeaseState?.terms.fences ?? []), ...addedFences], deadline);
+  }
+
+  /**
+   * Verifies that all the locks are still held and resets them to the full TTL.
+   *
+   * The lease uses the highest of the locks' fencing tokens, so this also raises every lock's token to that value.
+   * Otherwise, clock skew between shards could give a lock's next holder a lower token than this lease's.
+   */
+  async #mergeGrants(): Promise<void> {
+    const { signal, ttlMs } = this.#acquireCall.options;
+    const { fence, name } = this.#lease as HeldLease;
+    const leasesToExtend = this.#names.map((name) => ({ name, ...this.#claim, ttlMs, minFence: fence }));
+    const runOptions = {
+      signal,
+      ...retryOptionsWithin(ttlMs),
+      onSend: () => this.#acquireCall.outageDetector.onSend(),
+    };
+    // The store only knows that a lock is adopted once it's requested with another owner token.
+    if (this.#claim.owner !== this.#ownClaim.owner) {
+      const { commands } = this.#waitContext;
+      const adopt = (name: string) =>
+        commands.acquire(mutex(name), this.#ownClaim, this.#attemptTerms, "try", 0, runOptions);
+      await Promise.all(this.#names.map(adopt));
+    }
+    const { error, remainingMs, sentAt } = combineExtendReplies(
+      await extendLocks(this.#waitContext, leasesToExtend, runOptions),
+    );
+    if (error !== undefined) throw error;
+    const deadline = { from: sentAt, ms: leaseValidityMs(Math.min(remainingMs, ttlMs)) };
+    if (msUntil(this.#waitContext.clock, deadline) <= 0) throw new MissedLeaseError(name);
+    this.#replaceLease(
+      this.#names.map(() => fence),
+      deadline,
+    );
+  }
+
+  /** `fences` has one entry per held lock. */
+  #replaceLease(fences: readonly number[], deadline: Deadline): void {
+    const { metadata, maxHoldMs, ttlMs } = this.#acquireCall.options;
+    const previousLeaseState = this.#lease?.leaseState;
+    const names = this.#names.slice(0, fences.length);
+    const acquiredAt = Math.floor(this.#acquireCall.started.wall);
+    const terms = { ...mutex(""), names, claim: this.#claim, fences, metadata, ttlMs, acquiredAt };
+    const hasAllLocks = names.length === this.#names.length;
+    this.#lease = startLease(this.#waitContext.manager, terms, deadline, {
+      maxHoldMs: hasAllLocks ? maxHoldMs : DAY_MS,
+    });
+    previousLeaseState?.finish();
+  }
+
+  #cancelRequests(): Promise<void> {
+    const { commands, manager } = this.#waitContext;
+    const claim = this.#claim;
+    const terms = this.#attemptTerms;
+    const lockTargets = this.#names.map(mutex);
+    const orphanedAttempts = lockTargets.map((target) => ({
+      name: target.name,
+      claim,
+      asked: { target, terms },
+    }));
+    return manager.cleanUp.add(terms.ttlMs, orphanedAttempts, (runOptions) =>
+      commands.takeBack(lockTargets, claim, terms, runOptions),
+    );
+  }
+}
