@@ -1,6 +1,7 @@
 import { DAY_MS } from "../argument-limits.ts";
 import {
   type Deadline,
+  elapsedMs,
   instant,
   leaseValidityMs,
   msUntil,
@@ -17,6 +18,7 @@ import { acquire } from "../queue/acquire.ts";
 import { createClaim } from "../queue/acquire-attempt.ts";
 import type { AcquireCall } from "../queue/acquire-call.ts";
 import { ensureFullTtl } from "../queue/ensure-full-ttl.ts";
+import { msUntilLastPoll } from "../queue/poll-planner.ts";
 import type { WaitContext } from "../queue/wait-context.ts";
 import { retryOptionsWithin } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
@@ -112,7 +114,7 @@ export class AcquireAllAttempt {
   async #sendAcquireAll(names: readonly string[]): Promise<number> {
     const { clock, commands } = this.#waitContext;
     const acquireCall = this.#acquireCall;
-    const { attemptId, signal, ttlMs, waitMs } = acquireCall.options;
+    const { attemptId, maxRequests, signal, ttlMs, waitMs } = acquireCall.options;
     const [firstName = ""] = names;
     const coversAllNames = names.length === this.#names.length;
     const sendAcquireAll = (coversAllNames && this.#sendWithPiggyback) || commands.acquireAll.bind(commands);
@@ -127,6 +129,7 @@ export class AcquireAllAttempt {
       const onSend = () => {
         sentAt = instant(clock);
         this.#pendingRequestCount++;
+        acquireCall.requests++;
         acquireCall.outageDetector.onSend();
       };
       const reply = await sendAcquireAll(names, claim, this.#attemptTerms, { ...runOptions, onSend });
@@ -147,8 +150,17 @@ export class AcquireAllAttempt {
       if (acquireCall.leftMs() <= 0) throw acquireCall.timeoutError(firstName);
       if (reply.retryInMs === undefined) return reply.blocked;
       // A quorum has no queue to wait in, so sleep and try again.
-      await sleep(clock, Math.min(reply.retryInMs, acquireCall.leftMs()), signal);
+      if (acquireCall.requests >= maxRequests) throw acquireCall.timeoutError(firstName);
+      await sleep(clock, this.#pollDelayMs(reply.retryInMs, elapsedMs(clock, sentAt)), signal);
     }
+  }
+
+  /** Spreads `maxRequests` over the remaining wait, and leaves time for a final poll. */
+  #pollDelayMs(retryInMs: number, roundTripMs: number): number {
+    const { options, requests } = this.#acquireCall;
+    const leftMs = this.#acquireCall.leftMs();
+    const spreadDelayMs = Number.isFinite(leftMs) ? leftMs / (options.maxRequests - requests) : 0;
+    return Math.min(Math.max(retryInMs, spreadDelayMs), msUntilLastPoll(leftMs, roundTripMs));
   }
 
   async #waitFor(name: string): Promise<void> {

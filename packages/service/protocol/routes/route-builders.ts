@@ -145,7 +145,7 @@ export const problem = z
     retryInMs: durationMsSchema
       .optional()
       .describe(
-        "How long to wait before retrying. Only set for `held`, when a request uses `inQueue` with quorum (multi-node) locks, which have no queue.",
+        "How long to wait before retrying. Only set for `held` on quorum (multi-node) locks, which have no queue, if the request uses `inQueue` or asks for multiple locks without waiting.",
       ),
     storeTime: z
       .int()

@@ -1,0 +1,64 @@
+import { beforeEach, describe, expect, it, type Mock, vi } from "vitest";
+import type { Client } from "../../packages/sdk/client/index.ts";
+import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
+import { clientOf, type Instance, useVirtualService } from "./virtual-service.ts";
+
+const { startInstance, singleNode } = useVirtualService();
+const NAMES = ["a", "b", "c"];
+const TIMEOUT = { code: "timeout" };
+
+async function expectNoVotes(): Promise<void> {
+  // A release only waits for a majority.
+  await sleep(1000);
+  for (const node of [0, 1, 2])
+    for (const name of NAMES) expect((await singleNode(node).inspect(name)).holders).toEqual([]);
+}
+
+describe.each(NAMES)("acquireAll through a quorum service, while %s is held", (busyName) => {
+  let client: Client;
+  let fetchService: Mock<Instance["fetch"]>;
+  let releaseBusyLock: () => Promise<unknown>;
+
+  beforeEach(async () => {
+    const service = await startInstance("a quorum");
+    // The holder lacks the last node's vote, so every poll wins that vote and has to withdraw it.
+    const rivalVote = await singleNode(2).acquire(busyName);
+    const holder = await clientOf(service).acquire(busyName, { ttlMs: 60_000 });
+    await sleep(1000);
+    await rivalVote.release();
+    releaseBusyLock = () => holder.release();
+    fetchService = vi.fn(service.fetch);
+    client = clientOf({ fetch: fetchService });
+  });
+
+  it.each([{}, { attemptId: "attempt-of-mine" }, { maxRequests: 2 }])(
+    "gets the locks if it's released just before the wait ends, with %j",
+    async (options) => {
+      const [lease] = await Promise.all([
+        client.acquireAll(NAMES, { ...options, waitMs: 8000 }),
+        sleep(7900).then(releaseBusyLock),
+      ]);
+      expect(await lease.release()).toBe("released");
+      await expectNoVotes();
+    },
+  );
+
+  it("leaves no votes after a timeout", async () => {
+    await expect(client.acquireAll(NAMES)).rejects.toMatchObject({ ...TIMEOUT, lock: busyName });
+    await releaseBusyLock();
+    await expectNoVotes();
+  });
+
+  it.each([30_000, Number.POSITIVE_INFINITY])("stays within maxRequests if waitMs is %d", async (waitMs) => {
+    await expect(client.acquireAll(NAMES, { waitMs, maxRequests: 5 })).rejects.toMatchObject(TIMEOUT);
+    expect(fetchService).toHaveBeenCalledTimes(5);
+  });
+
+  it("doesn't end the attempt ID of a call that doesn't wait", async () => {
+    const options = { attemptId: "attempt-of-mine", waitMs: 0 };
+    await expect(client.acquireAll(NAMES, options)).rejects.toMatchObject(TIMEOUT);
+    await releaseBusyLock();
+    await expectNoVotes();
+    expect(await client.acquireAll(NAMES, options)).toMatchObject({ names: NAMES });
+  });
+});
