@@ -152,6 +152,9 @@ async function instrumentPage(page: Page) {
   /** Checks for horizontal overflow and serious axe violations, then takes a screenshot. */
   async function checkView(view: string): Promise<void> {
     expect(await page.evaluate(() => document.documentElement.scrollWidth - innerWidth), view).toBe(0);
+    // A dialog clips its content instead of widening the page.
+    for (const dialog of await page.getByRole("dialog").all())
+      expect(await dialog.evaluate((element) => element.scrollWidth - element.clientWidth), view).toBe(0);
     await page.evaluate(axe.source);
     const { violations } = await page.evaluate(() =>
       (globalThis as unknown as { axe: typeof axe }).axe.run({ resultTypes: ["violations"], preload: false }),
