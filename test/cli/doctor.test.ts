@@ -1,12 +1,10 @@
 import { readFileSync } from "node:fs";
 import { request as forward } from "node:http";
 import { text } from "node:stream/consumers";
-import { Redis } from "ioredis";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { withBilledCount } from "../../packages/cli/doctor/checks/lock-latency-and-cost.ts";
 import type { Report } from "../../packages/cli/doctor/report.ts";
 import { type GatewayOptions, startGateway } from "../../packages/dev/gateway/index.ts";
-import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import {
   redisServerPath,
   startRedisCluster,
@@ -17,6 +15,7 @@ import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 import { serve } from "../support/http-server.ts";
+import { startSingleAddressCluster } from "../support/single-address-cluster.ts";
 import { startTcpProxy } from "../support/tcp-proxy.ts";
 import { setupCli } from "./cli.ts";
 
@@ -329,24 +328,17 @@ describe.skipIf(redisServerPath() === null && !process.env.CI)("holdfast doctor 
   });
 
   it("passes on a cluster that serves all slots from one endpoint, as hosted clusters do", async () => {
-    await using redis = await startRedisServer({
-      args: ["--cluster-enabled", "yes", "--cluster-port", `${await freePort()}`],
-    });
-    const client = new Redis(redis.url);
-    await client.call("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
-    await expect
-      .poll(() => client.call("CLUSTER", "INFO"), { timeout: 15_000 })
-      .toContain("cluster_state:ok");
-    client.disconnect();
+    await using redis = await startSingleAddressCluster();
     const { report, checks } = await examine({ redis: redis.url });
     expect(checks.slots).toMatchObject({ status: "fine", data: { divided: true } });
+    expect(checks.slots?.cure).toContain("For the lock service, use an unclustered database");
     expect(report.ok).toBe(true);
   });
 
   it("reports an error if connected to a single node of a multi-node cluster", async () => {
     await using cluster = await startRedisCluster();
     const { checks } = await examine({ redis: cluster.masters[0]?.url ?? "" });
-    const cure = expect.stringContaining("new Cluster");
+    const cure = expect.stringMatching(/SDK.*new Cluster.*lock service and the CLI.*unclustered/);
     expect(checks.slots).toMatchObject({ status: "problem", severity: "error", cure });
   });
 });

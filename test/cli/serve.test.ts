@@ -7,10 +7,11 @@ import { Redis } from "ioredis";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
-import { startRedisServer } from "../../packages/dev/testing/node/index.ts";
+import { startRedisCluster, startRedisServer } from "../../packages/dev/testing/node/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { TOKEN } from "../support/fixture.ts";
 import { clearBeforeRetry } from "../support/flush-database-before-retry.ts";
+import { startSingleAddressCluster } from "../support/single-address-cluster.ts";
 import { type CliProcess, setupCli } from "./cli.ts";
 import { cpuTimeMs, listDescendants, memoryKilobytes } from "./process-usage.ts";
 
@@ -48,6 +49,20 @@ const call = (url: string, key: string, body?: object) =>
     headers: { authorization: `Bearer ${key}`, "content-type": "application/json" },
     ...(body && { method: "POST", body: JSON.stringify(body) }),
   });
+
+/** Creates the Redis user that the guide describes, and returns the settings to connect as that user. */
+async function withDocumentedAcl(redisUrl: string): Promise<Record<string, string>> {
+  const page = readFileSync(new URL("../../docs/guides/service/README.md", import.meta.url), "utf8");
+  const rules = /^ACL SETUSER service on >TOKEN (.+)$/m.exec(page)?.[1]?.split(" ") ?? [];
+  const more = /`(\+\w[^`]*)`/.exec(page)?.[1]?.split(" ") ?? [];
+  const admin = new Redis(redisUrl);
+  await admin.call("ACL", "SETUSER", "service", "on", ">secret", ...rules, ...more);
+  admin.disconnect();
+  return {
+    HOLDFAST_REDIS_URL: redisUrl.replace("//", "//service:secret@"),
+    HOLDFAST_API_KEY: KEY,
+  };
+}
 
 clearBeforeRetry(() => gateway);
 
@@ -105,17 +120,8 @@ it("holdfast serve with a REST URL shares its locks with other clients of the da
 });
 
 it("holdfast serve works with a redis:// URL and the documented ACL permissions", async () => {
-  const page = readFileSync(new URL("../../docs/guides/service/README.md", import.meta.url), "utf8");
-  const rules = /^ACL SETUSER service on >TOKEN (.+)$/m.exec(page)?.[1]?.split(" ") ?? [];
-  const more = /`(\+\w[^`]*)`/.exec(page)?.[1]?.split(" ") ?? [];
   await using redis = await startRedisServer();
-  const admin = new Redis(redis.url);
-  await admin.call("ACL", "SETUSER", "service", "on", ">secret", ...rules, ...more);
-  admin.disconnect();
-  const service = serve({
-    HOLDFAST_REDIS_URL: redis.url.replace("//", "//service:secret@"),
-    HOLDFAST_API_KEY: KEY,
-  });
+  const service = serve(await withDocumentedAcl(redis.url));
   const url = await ready(service);
   expect((await call(`${url}/v1/locks/a/acquire`, KEY, {})).status).toBe(200);
   const look = await cli.run(["inspect", "a", "--json"], { env: { HOLDFAST_REDIS_URL: redis.url } });
@@ -137,6 +143,27 @@ it("holdfast serve logs a warning but still starts if the database does not resp
   );
   expect((await fetch(`${url}/livez`)).status).toBe(200);
   expect((await fetch(`${url}/healthz`)).status).toBe(503);
+});
+
+describe("holdfast serve's cluster warning", () => {
+  async function expectOneWarning(service: CliProcess): Promise<void> {
+    await vi.waitFor(() => expect(service.err()).toMatch(/warning: .*Redis Cluster.*unclustered/), PATIENCE);
+    service.child.kill("SIGTERM");
+    expect(await service.ended).toMatchObject({ code: 0 });
+    expect(service.err().match(/warning:/g)).toHaveLength(1);
+  }
+
+  it("appears once on a cluster behind one address, where single locks still work", async () => {
+    await using redis = await startSingleAddressCluster();
+    const service = serve(await withDocumentedAcl(redis.url));
+    expect((await call(`${await ready(service)}/v1/locks/a/acquire`, KEY, {})).status).toBe(200);
+    await expectOneWarning(service);
+  });
+
+  it("appears once on each node of a cluster with several addresses", async () => {
+    await using cluster = await startRedisCluster();
+    for (const { url } of cluster.masters) await expectOneWarning(serve(await withDocumentedAcl(url)));
+  });
 });
 
 it("holdfast serve uses less than 160 MB of memory under load", async () => {

@@ -4,6 +4,7 @@ import { setFlagsFromString } from "node:v8";
 import { type Command, InvalidArgumentError } from "commander";
 import { listenToSignals } from "../child/signal-listener.ts";
 import { type ConnectOptions, resolveDatabase } from "../connect.ts";
+import { findDatabaseWarning } from "../database-warning.ts";
 import { EXIT, Failure } from "../failures-and-exit-codes.ts";
 import { useProxy } from "../http-proxy.ts";
 import { type Environment, loadEnvironment } from "../load-environment.ts";
@@ -96,8 +97,8 @@ async function serve(
     if (apiKey !== env.HOLDFAST_API_KEY)
       startupLines.push(`HOLDFAST_API_KEY is not set; using ${apiKey} for this run`);
     printMessage(startupLines.join("\n"));
-    void server.findDatabaseProblem().then((problem) => {
-      if (problem) printMessage(`warning: requests will fail until the database is available. ${problem}`);
+    void findDatabaseWarning(server, variables).then((warning) => {
+      if (warning) printMessage(`warning: ${warning}`);
     });
     if (!stopSignal.aborted) await once(stopSignal, "abort");
     await server.stop();

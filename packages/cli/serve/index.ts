@@ -16,7 +16,7 @@ export const SITE: URL =
     .find((folder) => existsSync(new URL("index.html", folder))) ?? new URL("./site/", import.meta.url);
 
 export interface GatewayDatabase {
-  readonly variables: Pick<ServiceVariables, "UPSTASH_REDIS_REST_URL" | "UPSTASH_REDIS_REST_TOKEN">;
+  readonly variables: Required<Pick<ServiceVariables, "UPSTASH_REDIS_REST_URL" | "UPSTASH_REDIS_REST_TOKEN">>;
   close(): Promise<void>;
 }
 

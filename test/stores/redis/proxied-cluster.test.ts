@@ -22,6 +22,7 @@ import { ioredisStore } from "../../../packages/sdk/stores/redis/ioredis/index.t
 import { nodeRedisStore } from "../../../packages/sdk/stores/redis/node-redis/index.ts";
 import { type Client, createClientFactory } from "../../core/replication/client-factory.ts";
 import { allJobs } from "../../cron/client-helpers.ts";
+import { startSingleAddressCluster } from "../../support/single-address-cluster.ts";
 import { startTcpProxy } from "../../support/tcp-proxy.ts";
 
 const KINDS = ["restStore", "upstashStore", "ioredisStore", "nodeRedisStore"] as const;
@@ -33,15 +34,7 @@ describe("a clustered database behind a single address", () => {
   const connect = createClientFactory();
   let server: RedisServer;
   beforeAll(async () => {
-    const args = ["--cluster-enabled", "yes", "--cluster-port", String(await freePort())];
-    server = await startRedisServer({ args });
-    const redis = new Redis(server.port);
-    await redis.call("CLUSTER", "ADDSLOTSRANGE", "0", "16383");
-    await vi.waitFor(
-      async () => expect(await redis.call("CLUSTER", "INFO")).toContain("cluster_state:ok"),
-      10_000,
-    );
-    redis.disconnect();
+    server = await startSingleAddressCluster();
   });
   afterAll(() => server?.stop());
 

@@ -100,10 +100,12 @@ export const hashSlotsCheck: Check = {
       return problemFinding(
         "error",
         "this is one node of a Redis Cluster, so it holds only some of the locks",
-        "Connect with a cluster client: ioredisStore(new Cluster(nodes)).",
+        "In the SDK, use a cluster client: ioredisStore(new Cluster(nodes)). For the lock service and the CLI, use an unclustered database.",
       );
-    return successFinding("one endpoint with multiple hash slots, so each lock needs its own request", {
-      divided: true,
-    });
+    const found = "one endpoint with multiple hash slots, so each lock needs its own request";
+    return {
+      ...successFinding(found, { divided: true }),
+      cure: "For the lock service, use an unclustered database. The SDK and the CLI can use this one directly.",
+    };
   },
 };
