@@ -1,45 +1,48 @@
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
-import { type ContractClients, createEnqueue } from "../../packages/dev/testing/contract/client-fixtures.ts";
 import { locksContract } from "../../packages/dev/testing/contract/store-contract.ts";
-import type { LocksOptions, Store } from "../../packages/sdk/core/index.ts";
-import { type RunningService, startService } from "./start-lock-service.ts";
-
-// Runs the store conformance tests through the lock service. The store's `run` is the client's `fetch`, so dropped
-// connections and duplicate requests affect the client.
-
-type Way = (...request: Parameters<typeof fetch>) => ReturnType<typeof fetch>;
-
-const open = { run: (...request: Parameters<Way>) => fetch(...request), subscribe() {} };
+import { contentionContract, serviceClients } from "./service-contract.ts";
+import { ISSUER, signToken } from "./sign-jwt.ts";
+import { KEY, type RunningService, startService } from "./start-lock-service.ts";
 
 let service: RunningService;
 beforeAll(async () => {
-  service = await startService();
+  service = await startService({ jwt: [ISSUER] });
 });
 afterAll(() => service?.[Symbol.asyncDispose]());
 
-describe("lock conformance tests through the lock service client", () => {
-  const untilWaiting = (name: string, count: number) =>
-    vi.waitFor(async () => expect((await service.directLocks.inspect(name)).waiting).toBe(count), {
-      timeout: 10_000,
-      interval: 10,
-    });
-  const clients: ContractClients = {
-    store: async () => open as unknown as Store,
-    async locks({ store, ...options }: Partial<LocksOptions> = {}) {
-      if (!store) return service.client(options).client;
-      const through = store.run as unknown as Way;
-      const way: Way = async (url, init) => {
-        if (!store.subscribe && String(url).endsWith("/v1/wake-ups"))
-          return new Response("", { status: 404 });
-        return through(url, init);
-      };
-      return service.client({ ...options, fetch: way }).client;
+async function createApiKey(scopes: readonly string[]): Promise<string> {
+  const response = await fetch(`${service.url}/v1/keys`, {
+    method: "POST",
+    headers: { authorization: `Bearer ${KEY}`, "content-type": "application/json" },
+    body: JSON.stringify({ label: "contract", scopes }),
+  });
+  return (await response.json()).key;
+}
+
+describe.each<[string, (scopes: readonly string[]) => Promise<string>]>([
+  ["the operator key", async () => KEY],
+  ["an API key", createApiKey],
+  ["a JWT", (scopes) => signToken("ann", { scope: scopes.join(" ") })],
+])("lock conformance tests through the lock service client, with %s", (_, createToken) => {
+  let token: string;
+  let adminToken: string;
+  beforeAll(async () => {
+    token = await createToken(["locks:acquire", "locks:read"]);
+    adminToken = await createToken(["locks:admin"]);
+  });
+
+  const clients = serviceClients(
+    () => service,
+    (url, init) => {
+      // Only force releases and resizes get the admin scope, so it can't hide a wrong permission check elsewhere.
+      const needsAdmin = init?.method === "DELETE" || String(url).endsWith("/resize");
+      const headers = new Headers(init?.headers);
+      headers.set("authorization", `Bearer ${needsAdmin ? adminToken : token}`);
+      return fetch(url, { ...init, headers });
     },
-    name: () => service.name(),
-    untilWaiting,
-    enqueue: createEnqueue(untilWaiting),
-  };
+  );
   locksContract(clients);
+  contentionContract(clients);
 });
 
 // The same code must work with both core and client locks.

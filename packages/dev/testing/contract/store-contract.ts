@@ -45,7 +45,7 @@ export function locksContract(clients: ContractClients): void {
   describe("duplicated requests", () => duplicateRequestsContract(clients));
 }
 
-function ownershipContract(clients: ContractClients, kind: string): void {
+export function ownershipContract(clients: ContractClients, kind: string): void {
   it("P1 a lease can't be extended or released with the wrong owner token", () =>
     checkWrongOwner(clients, kind));
   it("P1 a force-released holder can't extend or release its successor's lease", () =>
