@@ -4,7 +4,7 @@ import type { Quorum } from "./quorum.ts";
 import type { FailedTry, SplitVote } from "./split-vote.ts";
 import { chooseRetryDelayMs } from "./try-acquire.ts";
 
-/** Keeps a call within a free Worker's 50 subrequests, including withdrawals. */
+/** With up to five nodes, keeps a call within a free Worker's 50 subrequests, including withdrawals. */
 const MAX_TRIES = 5;
 /** How long to wait for the first try's missing votes, as a multiple of that try's duration. */
 const LATE_VOTE_WAIT_FACTOR = 2;
