@@ -65,12 +65,25 @@ const LAYOUTS: Record<string, Links[]> = {
 };
 
 describe.each(Object.entries(CALLS))("%s on a quorum, without waiting", (_, call) => {
-  it.each(Object.entries(LAYOUTS))("grants the lock to exactly one caller if %s", async (_, layout) => {
-    for (let round = 0; round < 10; round++) {
-      const leases = await Promise.all(layout.map((links) => call(connectOver(links).locks, `a${round}`)));
-      expect(leases.filter(Boolean)).toHaveLength(1);
-    }
-  });
+  it.each(Object.entries(LAYOUTS))(
+    "never has two winners and rarely stays split if %s",
+    async (_, layout) => {
+      let undecidedRounds = 0;
+      for (let round = 0; round < 10; round++) {
+        const outcomes = await Promise.allSettled(
+          layout.map((links) => call(connectOver(links).locks, `a${round}`)),
+        );
+        const winners = outcomes.filter((outcome) => outcome.status === "fulfilled" && outcome.value);
+        const failures = outcomes.filter((outcome) => outcome.status === "rejected");
+        for (const { reason } of failures) expect(reason).toMatchObject(UNAVAILABLE);
+        expect(winners.length).toBeLessThanOrEqual(1);
+        if (failures.length > 0) undecidedRounds++;
+        else expect(winners).toHaveLength(1);
+      }
+      // Retry delays are random, so callers can collide on every try. Without retries, a tie is never decided.
+      expect(undecidedRounds).toBeLessThanOrEqual(1);
+    },
+  );
 
   it("rejects with unavailable within 40 requests if the vote stays split", async () => {
     await leaveOrphanVotes("a");
