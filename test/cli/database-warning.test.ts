@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from "vitest";
-import { findDatabaseWarning } from "../../packages/cli/database-warning.ts";
+import { findDatabaseWarning } from "../../packages/cli/commands/database-warning.ts";
 import { SITE, startServer } from "../../packages/cli/serve/index.ts";
 import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { TOKEN } from "../support/fixture.ts";

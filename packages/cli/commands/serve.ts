@@ -4,13 +4,13 @@ import { setFlagsFromString } from "node:v8";
 import { type Command, InvalidArgumentError } from "commander";
 import { listenToSignals } from "../child/signal-listener.ts";
 import { type ConnectOptions, resolveDatabase } from "../connect.ts";
-import { findDatabaseWarning } from "../database-warning.ts";
 import { EXIT, Failure } from "../failures-and-exit-codes.ts";
 import { useProxy } from "../http-proxy.ts";
 import { type Environment, loadEnvironment } from "../load-environment.ts";
 import { printMessage } from "../output/terminal-text.ts";
 import { checkRedisUrl } from "../redis-tcp-store.ts";
 import { addConnectionOptions, integerParser } from "./common-options.ts";
+import { findDatabaseWarning } from "./database-warning.ts";
 
 interface ServeOptions extends ConnectOptions {
   readonly port?: number;

@@ -1,6 +1,6 @@
 import { readNamespace } from "@holdfast/sdk/internal";
-import { evalScript, restDatabase } from "./doctor/database-client.ts";
-import type { GatewayDatabase, RunningServer } from "./serve/index.ts";
+import { evalScript, restDatabase } from "../doctor/database-client.ts";
+import type { GatewayDatabase, RunningServer } from "../serve/index.ts";
 
 type DatabaseVariables = GatewayDatabase["variables"] & { readonly HOLDFAST_NAMESPACE?: string };
 
