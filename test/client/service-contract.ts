@@ -36,14 +36,14 @@ export function serviceClients(
   };
 }
 
-export function contentionContract({ locks, name }: ContractClients): void {
+export function contentionContract({ locks, name, untilWaiting }: ContractClients): void {
   it.each([
-    ["one lock", ["a", "a", "a", "a"]],
-    ["the same locks", ["abc", "abc", "abc", "abc"]],
-    ["overlapping locks", ["ab", "bc", "ca", "b"]],
+    ["one lock", ["b", "b", "b", "b"], 4],
+    ["the same locks", ["abc", "abc", "abc", "abc"], 1],
+    ["overlapping locks", ["abc", "ab", "bc", "b"], 3],
   ])(
     "four callers that contend for %s all get their turns, and leave nothing held",
-    async (_, lettersByCaller) => {
+    async (_, lettersByCaller, waitersForB) => {
       const prefix = name();
       const toNames = (letters: string) => [...letters].map((letter) => `${prefix}-${letter}`);
       const heldNames = new Set<string>();
@@ -59,9 +59,14 @@ export function contentionContract({ locks, name }: ContractClients): void {
           expect(await lease.release()).toBe("released");
         }
       };
-      await Promise.all(lettersByCaller.map(toNames).map(takeTurns));
-
+      // Start with the middle lock busy, so that a caller needs locks from both before and after its wait.
       const observer = await locks();
+      const blocker = await observer.acquire(`${prefix}-b`);
+      await Promise.all([
+        ...lettersByCaller.map(toNames).map(takeTurns),
+        untilWaiting(blocker.name, waitersForB).then(() => blocker.release()),
+      ]);
+
       for (const name of toNames("abc"))
         await expect
           .poll(() => observer.inspect(name), WAIT_OPTIONS)

@@ -27,7 +27,7 @@ describe.each(NAMES)("acquireAll through a quorum service, while %s is held", (b
     await sleep(1000);
     await rivalVote.release();
     releaseBusyLock = () => holder.release();
-    fetchService = vi.fn(service.fetch);
+    fetchService = vi.fn((request) => sleep(10).then(() => service.fetch(request)));
     client = clientOf({ fetch: fetchService });
   });
 
