@@ -1,9 +1,10 @@
 import { beforeEach, describe, expect, it, type Mock, vi } from "vitest";
 import type { Client } from "../../packages/sdk/client/index.ts";
+import type { LockEvent } from "../../packages/sdk/core/index.ts";
 import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
 import { clientOf, type Instance, useVirtualService } from "./virtual-service.ts";
 
-const { startInstance, singleNode } = useVirtualService();
+const { startInstance, connect, singleNode } = useVirtualService();
 const NAMES = ["a", "b", "c"];
 const TIMEOUT = { code: "timeout" };
 
@@ -43,6 +44,27 @@ describe.each(NAMES)("acquireAll through a quorum service, while %s is held", (b
     },
   );
 
+  it.each(["granted", "timeout", "aborted"])(
+    "reports its wait once if the outcome is %s",
+    async (outcome) => {
+      const events: LockEvent[] = [];
+      const controller = new AbortController();
+      const observedClient = clientOf(
+        { fetch: fetchService },
+        { onEvent: (event) => void events.push(event) },
+      );
+      const settled = Promise.allSettled([observedClient.acquireAll(NAMES, { signal: controller.signal })]);
+      await sleep(3000);
+      if (outcome === "granted") await releaseBusyLock();
+      if (outcome === "aborted") controller.abort();
+      await settled;
+      expect(events.filter(({ type }) => type === "contended" || type === "waited")).toMatchObject([
+        { type: "contended", name: busyName },
+        { type: "waited", name: busyName, outcome },
+      ]);
+    },
+  );
+
   it("leaves no votes after a timeout", async () => {
     await expect(client.acquireAll(NAMES)).rejects.toMatchObject({ ...TIMEOUT, lock: busyName });
     await releaseBusyLock();
@@ -61,4 +83,10 @@ describe.each(NAMES)("acquireAll through a quorum service, while %s is held", (b
     await expectNoVotes();
     expect(await client.acquireAll(NAMES, options)).toMatchObject({ names: NAMES });
   });
+});
+
+it("acquireAll keeps polling past maxRequests if it uses the quorum directly", async () => {
+  await connect().locks.acquire("b", { ttlMs: 5000 });
+  const options = { waitMs: Number.POSITIVE_INFINITY, maxRequests: 2 };
+  expect(await connect().locks.acquireAll(NAMES, options)).toMatchObject({ names: NAMES });
 });

@@ -18,10 +18,10 @@ import { acquire } from "../queue/acquire.ts";
 import { createClaim } from "../queue/acquire-attempt.ts";
 import type { AcquireCall } from "../queue/acquire-call.ts";
 import { ensureFullTtl } from "../queue/ensure-full-ttl.ts";
-import { msUntilLastPoll } from "../queue/poll-planner.ts";
 import type { WaitContext } from "../queue/wait-context.ts";
 import { retryOptionsWithin } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
+import { isPolling, pollDelayMs } from "./acquire-all-polling.ts";
 
 export type SendAcquireAll = LockCommands["acquireAll"];
 
@@ -112,9 +112,9 @@ export class AcquireAllAttempt {
    * lock, or 0 if the locks are in different slots.
    */
   async #sendAcquireAll(names: readonly string[]): Promise<number> {
-    const { clock, commands } = this.#waitContext;
+    const { clock, commands, emit } = this.#waitContext;
     const acquireCall = this.#acquireCall;
-    const { attemptId, maxRequests, signal, ttlMs, waitMs } = acquireCall.options;
+    const { attemptId, signal, ttlMs, waitMs } = acquireCall.options;
     const [firstName = ""] = names;
     const coversAllNames = names.length === this.#names.length;
     const sendAcquireAll = (coversAllNames && this.#sendWithPiggyback) || commands.acquireAll.bind(commands);
@@ -146,21 +146,17 @@ export class AcquireAllAttempt {
         return names.length;
       }
       if (!reply.unsettled) this.#pendingRequestCount--;
-      acquireCall.recordBusy({ ...reply, name: names[reply.blocked] ?? firstName, position: 0 });
+      const { blocked, freeInMs, heldForMs, retryInMs } = reply;
+      const name = names[blocked] ?? firstName;
+      const wasPolling = isPolling(acquireCall);
+      acquireCall.recordBusy({ ...reply, name, position: 0 });
+      if (!wasPolling && isPolling(acquireCall)) emit?.({ type: "contended", name, heldForMs, freeInMs });
       if (acquireCall.leftMs() <= 0) throw acquireCall.timeoutError(firstName);
-      if (reply.retryInMs === undefined) return reply.blocked;
-      // A quorum has no queue to wait in, so sleep and try again.
-      if (acquireCall.requests >= maxRequests) throw acquireCall.timeoutError(firstName);
-      await sleep(clock, this.#pollDelayMs(reply.retryInMs, elapsedMs(clock, sentAt)), signal);
+      if (retryInMs === undefined) return blocked;
+      const delayMs = pollDelayMs(commands, acquireCall, retryInMs, elapsedMs(clock, sentAt));
+      if (delayMs === undefined) throw acquireCall.timeoutError(firstName);
+      await sleep(clock, delayMs, signal);
     }
-  }
-
-  /** Spreads `maxRequests` over the remaining wait, and leaves time for a final poll. */
-  #pollDelayMs(retryInMs: number, roundTripMs: number): number {
-    const { options, requests } = this.#acquireCall;
-    const leftMs = this.#acquireCall.leftMs();
-    const spreadDelayMs = Number.isFinite(leftMs) ? leftMs / (options.maxRequests - requests) : 0;
-    return Math.min(Math.max(retryInMs, spreadDelayMs), msUntilLastPoll(leftMs, roundTripMs));
   }
 
   async #waitFor(name: string): Promise<void> {
