@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, it, type Mock, vi } from "vitest";
 import type { Client } from "../../packages/sdk/client/index.ts";
 import type { LockEvent } from "../../packages/sdk/core/index.ts";
 import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
-import { clientOf, type Instance, useVirtualService } from "./virtual-service.ts";
+import { clientOf, dropRequest, type Instance, useVirtualService } from "./virtual-service.ts";
 
 const { startInstance, connect, singleNode } = useVirtualService();
 const NAMES = ["a", "b", "c"];
@@ -74,6 +74,40 @@ describe.each(NAMES)("acquireAll through a quorum service, while %s is held", (b
   it.each([30_000, Number.POSITIVE_INFINITY])("stays within maxRequests if waitMs is %d", async (waitMs) => {
     await expect(client.acquireAll(NAMES, { waitMs, maxRequests: 5 })).rejects.toMatchObject(TIMEOUT);
     expect(fetchService).toHaveBeenCalledTimes(5);
+  });
+
+  it.each([30_000, Number.POSITIVE_INFINITY])(
+    "stays within maxRequests during an outage if waitMs is %d",
+    async (waitMs) => {
+      let polls = 0;
+      const cutOffClient = clientOf({
+        fetch: (request) =>
+          request.url.endsWith("/acquire") && ++polls > 2 ? dropRequest() : fetchService(request),
+      });
+      await expect(cutOffClient.acquireAll(NAMES, { waitMs, maxRequests: 20 })).rejects.toMatchObject({
+        code: "unavailable",
+      });
+      expect(polls).toBeLessThanOrEqual(20);
+    },
+  );
+
+  it("keeps waiting with its own attempt ID after a poll fails", async () => {
+    let isDown = false;
+    const cutOffClient = clientOf({ fetch: (request) => (isDown ? dropRequest() : fetchService(request)) });
+    const pendingLease = cutOffClient.acquireAll(NAMES, { attemptId: "attempt-of-mine", ttlMs: 1000 });
+    await sleep(100);
+    isDown = true;
+    await sleep(4000).then(releaseBusyLock);
+    isDown = false;
+    expect(await pendingLease).toMatchObject({ names: NAMES });
+  });
+
+  it("reports no wait if waitMs is 0", async () => {
+    const onEvent = vi.fn();
+    await expect(
+      clientOf({ fetch: fetchService }, { onEvent }).acquireAll(NAMES, { waitMs: 0 }),
+    ).rejects.toMatchObject(TIMEOUT);
+    expect(onEvent).not.toHaveBeenCalled();
   });
 
   it("doesn't end the attempt ID of a call that doesn't wait", async () => {

@@ -1,17 +1,9 @@
 import { DAY_MS } from "../argument-limits.ts";
-import {
-  type Deadline,
-  elapsedMs,
-  instant,
-  leaseValidityMs,
-  msUntil,
-  raceTimeout,
-  requestTimeoutMs,
-  sleep,
-} from "../clock.ts";
+import { type Deadline, instant, leaseValidityMs, msUntil, raceTimeout, requestTimeoutMs } from "../clock.ts";
 import { type AttemptTerms, type Claim, mutex, UNQUEUED_TERMS } from "../commands/acquire-attempt-fields.ts";
+import type { AcquireAllReply } from "../commands/decode-replies.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
-import { attemptEndedError, MissedLeaseError } from "../errors.ts";
+import { attemptEndedError, hasCode, MissedLeaseError } from "../errors.ts";
 import { combineExtendReplies, extendLocks } from "../lease/extend.ts";
 import { type HeldLease, MAX_RELEASE_WAIT_MS, startLease } from "../lease/held-lease.ts";
 import { acquire } from "../queue/acquire.ts";
@@ -21,7 +13,7 @@ import { ensureFullTtl } from "../queue/ensure-full-ttl.ts";
 import type { WaitContext } from "../queue/wait-context.ts";
 import { retryOptionsWithin } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
-import { isPolling, pollDelayMs } from "./acquire-all-polling.ts";
+import { isPolling, isPollingService, pollsLeft, sleepUntilNextPoll } from "./acquire-all-polling.ts";
 
 export type SendAcquireAll = LockCommands["acquireAll"];
 
@@ -119,6 +111,7 @@ export class AcquireAllAttempt {
     const coversAllNames = names.length === this.#names.length;
     const sendAcquireAll = (coversAllNames && this.#sendWithPiggyback) || commands.acquireAll.bind(commands);
     const claim = coversAllNames ? this.#ownClaim : this.#claim;
+    const retryWhile = () => pollsLeft(commands, acquireCall) > 0;
     for (;;) {
       let sentAt = acquireCall.started;
       const runOptions: RunOptions = {
@@ -132,7 +125,15 @@ export class AcquireAllAttempt {
         acquireCall.requests++;
         acquireCall.outageDetector.onSend();
       };
-      const reply = await sendAcquireAll(names, claim, this.#attemptTerms, { ...runOptions, onSend });
+      let reply: AcquireAllReply;
+      try {
+        reply = await sendAcquireAll(names, claim, this.#attemptTerms, { ...runOptions, onSend, retryWhile });
+      } catch (error) {
+        if (!hasCode(error, "unavailable") || !isPollingService(commands, acquireCall)) throw error;
+        acquireCall.outageDetector.cause = error;
+        await sleepUntilNextPoll(this.#waitContext, acquireCall, sentAt);
+        continue;
+      }
       acquireCall.outageDetector.onReply();
       if (reply.status === "apart") return 0;
       if (reply.status === "ended") throw attemptEndedError(firstName, attemptId);
@@ -153,9 +154,7 @@ export class AcquireAllAttempt {
       if (!wasPolling && isPolling(acquireCall)) emit?.({ type: "contended", name, heldForMs, freeInMs });
       if (acquireCall.leftMs() <= 0) throw acquireCall.timeoutError(firstName);
       if (retryInMs === undefined) return blocked;
-      const delayMs = pollDelayMs(commands, acquireCall, retryInMs, elapsedMs(clock, sentAt));
-      if (delayMs === undefined) throw acquireCall.timeoutError(firstName);
-      await sleep(clock, delayMs, signal);
+      await sleepUntilNextPoll(this.#waitContext, acquireCall, sentAt);
     }
   }
 

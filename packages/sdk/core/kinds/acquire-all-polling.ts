@@ -1,6 +1,8 @@
+import { elapsedMs, type Instant, sleep } from "../clock.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
-import type { AcquireCall } from "../queue/acquire-call.ts";
+import type { AcquireCall, BusyReply } from "../queue/acquire-call.ts";
 import { msUntilLastPoll } from "../queue/poll-planner.ts";
+import type { WaitContext } from "../queue/wait-context.ts";
 
 // A quorum has no queue, so `acquireAll` polls for all its locks instead of waiting for them one at a time.
 
@@ -9,20 +11,31 @@ export function isPolling({ busy, options }: AcquireCall): boolean {
   return options.waitMs > 0 && busy?.retryInMs !== undefined;
 }
 
-/** Spreads `maxRequests` over the wait, and leaves time for a final poll. Returns `undefined` if no requests are left. */
-export function pollDelayMs(
-  commands: LockCommands,
+/**
+ * Through the service, polling works like a single lock's wait: it honors `maxRequests`, and keeps its attempt if a poll
+ * fails. Legacy: a `quorumStore` has never done either, and enforcing the limit would make working programs time out.
+ */
+export function isPollingService(commands: LockCommands, call: AcquireCall): boolean {
+  // Every store has `inspectAll`, but the service client doesn't.
+  return isPolling(call) && !commands.inspectAll;
+}
+
+export function pollsLeft(commands: LockCommands, call: AcquireCall): number {
+  return isPollingService(commands, call)
+    ? call.options.maxRequests - call.requests
+    : Number.POSITIVE_INFINITY;
+}
+
+/** Spreads the remaining polls over the wait, and leaves time for a final one. Throws if the wait is over. */
+export async function sleepUntilNextPoll(
+  { clock, commands }: WaitContext<LockCommands>,
   call: AcquireCall,
-  retryInMs: number,
-  roundTripMs: number,
-): number | undefined {
-  // Legacy: only the service client, which lacks `inspectAll`, has ever had this limit. Enforcing it on a `quorumStore`
-  // would make working programs time out.
-  const requestsLeft = commands.inspectAll
-    ? Number.POSITIVE_INFINITY
-    : call.options.maxRequests - call.requests;
-  if (requestsLeft <= 0) return undefined;
-  const leftMs = call.leftMs();
-  const spreadDelayMs = Number.isFinite(leftMs) ? leftMs / requestsLeft : 0;
-  return Math.min(Math.max(retryInMs, spreadDelayMs), msUntilLastPoll(leftMs, roundTripMs));
+  lastSentAt: Instant,
+): Promise<void> {
+  const { name, retryInMs = 0 } = call.busy as BusyReply;
+  const [leftMs, pollCount] = [call.leftMs(), pollsLeft(commands, call)];
+  if (leftMs <= 0 || pollCount <= 0) throw call.timeoutError(name);
+  const spreadDelayMs = Number.isFinite(leftMs) ? leftMs / pollCount : 0;
+  const lastPollInMs = msUntilLastPoll(leftMs, elapsedMs(clock, lastSentAt));
+  await sleep(clock, Math.min(Math.max(retryInMs, spreadDelayMs), lastPollInMs), call.options.signal);
 }
