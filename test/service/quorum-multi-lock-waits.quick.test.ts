@@ -84,10 +84,10 @@ describe.each(NAMES)("acquireAll through a quorum service, while %s is held", (b
         fetch: (request) =>
           request.url.endsWith("/acquire") && ++polls > 2 ? dropRequest() : fetchService(request),
       });
-      await expect(cutOffClient.acquireAll(NAMES, { waitMs, maxRequests: 20 })).rejects.toMatchObject({
+      await expect(cutOffClient.acquireAll(NAMES, { waitMs, maxRequests: 5 })).rejects.toMatchObject({
         code: "unavailable",
       });
-      expect(polls).toBeLessThanOrEqual(20);
+      expect(polls).toBeLessThanOrEqual(5);
     },
   );
 

@@ -129,7 +129,8 @@ export class AcquireAllAttempt {
       try {
         reply = await sendAcquireAll(names, claim, this.#attemptTerms, { ...runOptions, onSend, retryWhile });
       } catch (error) {
-        if (!hasCode(error, "unavailable") || !isPollingService(commands, acquireCall)) throw error;
+        const canPollAgain = isPollingService(commands, acquireCall) && retryWhile();
+        if (!hasCode(error, "unavailable") || !canPollAgain) throw error;
         acquireCall.outageDetector.cause = error;
         await sleepUntilNextPoll(this.#waitContext, acquireCall, sentAt);
         continue;

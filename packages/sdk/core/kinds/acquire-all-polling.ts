@@ -12,8 +12,8 @@ export function isPolling({ busy, options }: AcquireCall): boolean {
 }
 
 /**
- * Through the service, polling works like a single lock's wait: it honors `maxRequests`, and keeps its attempt if a poll
- * fails. Legacy: a `quorumStore` has never done either, and enforcing the limit would make working programs time out.
+ * Through the service, polling honors `maxRequests` and keeps its attempt if a poll fails. Legacy: a `quorumStore`
+ * has never done either, and enforcing the limit would make working programs time out.
  */
 export function isPollingService(commands: LockCommands, call: AcquireCall): boolean {
   // Every store has `inspectAll`, but the service client doesn't.
