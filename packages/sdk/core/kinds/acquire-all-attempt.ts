@@ -135,7 +135,9 @@ export class AcquireAllAttempt {
         await sleepUntilNextPoll(this.#waitContext, acquireCall, sentAt);
         continue;
       }
-      acquireCall.outageDetector.onReply();
+      // One node can report `ended` while the majority is down.
+      if (reply.status !== "ended" || !isPollingService(commands, acquireCall))
+        acquireCall.outageDetector.onReply();
       if (reply.status === "apart") return 0;
       if (reply.status === "ended") throw attemptEndedError(firstName, attemptId);
       if (reply.status === "granted") {

@@ -1,0 +1,68 @@
+import { describe, expect, it } from "vitest";
+import type { AcquireOptions, Lease } from "../../packages/sdk/core/index.ts";
+import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
+import { clientOf, dropRequest, useVirtualService } from "./virtual-service.ts";
+
+const { startInstance } = useVirtualService();
+const NAMES = ["a", "b", "c"];
+const NO_DEADLINE = { waitMs: Number.POSITIVE_INFINITY };
+const OWN_ID = { attemptId: "attempt-of-mine" };
+const NODES_DOWN = { "the service": 0, "two nodes": 2, "every node": 3 } as const;
+
+/** Waits for a busy lock, which is released as the outage starts. A call that outlasts the outage gets the locks. */
+async function acquireDuringOutage(
+  unreachable: keyof typeof NODES_DOWN,
+  outageMs: number,
+  options: AcquireOptions,
+): Promise<Lease> {
+  const service = await startInstance("a quorum");
+  const holder = await clientOf(await startInstance("a quorum")).acquire("b");
+  let outageEndsAt = 0;
+  const isDown = () => Date.now() < outageEndsAt;
+  service.link = ({ node, deliver }) =>
+    isDown() && node < NODES_DOWN[unreachable] ? dropRequest() : deliver();
+  const client = clientOf({
+    async fetch(request) {
+      await sleep(10);
+      if (isDown() && unreachable === "the service") return dropRequest();
+      const response = await service.fetch(request);
+      if (outageEndsAt === 0) {
+        outageEndsAt = Date.now() + outageMs;
+        await holder.release();
+      }
+      return response;
+    },
+  });
+  return client.acquireAll(NAMES, options);
+}
+
+describe.each([
+  ["the service", {}],
+  ["the service", OWN_ID],
+  ["every node", {}],
+  ["every node", OWN_ID],
+  ["two nodes", {}],
+] as const)("acquireAll through a quorum service that loses %s, with %j", (unreachable, options) => {
+  it("waits through a two-minute outage", async () => {
+    const lease = await acquireDuringOutage(unreachable, 120_000, { ...NO_DEADLINE, ...options });
+    expect(lease.names).toEqual(NAMES);
+  });
+
+  it("gives up during a four-minute outage", async () => {
+    await expect(
+      acquireDuringOutage(unreachable, 240_000, { ...NO_DEADLINE, ...options }),
+    ).rejects.toMatchObject({
+      code: "unavailable",
+    });
+  });
+});
+
+it.each([3, 4, 5, 6, 7, 8])(
+  "acquireAll doesn't blame ttlMs if an outage uses up %d requests",
+  async (maxRequests) => {
+    await expect(acquireDuringOutage("two nodes", 60_000, { maxRequests })).rejects.toMatchObject({
+      code: expect.stringMatching(/^(timeout|unavailable)$/),
+      message: expect.not.stringContaining("ttlMs"),
+    });
+  },
+);
