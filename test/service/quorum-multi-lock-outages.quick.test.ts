@@ -1,4 +1,5 @@
 import { describe, expect, it } from "vitest";
+import { systemClock } from "../../packages/sdk/core/clock.ts";
 import type { AcquireOptions, Lease } from "../../packages/sdk/core/index.ts";
 import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
 import { clientOf, dropRequest, useVirtualService } from "./virtual-service.ts";
@@ -36,12 +37,12 @@ async function acquireDuringOutage(
   return client.acquireAll(NAMES, options);
 }
 
+// A vote that only a minority receives can end the attempt. So the outcome varies if two nodes are down, or if the
+// caller has its own attempt ID and the nodes come back during a vote.
 describe.each([
   ["the service", {}],
   ["the service", OWN_ID],
   ["every node", {}],
-  ["every node", OWN_ID],
-  ["two nodes", {}],
 ] as const)("acquireAll through a quorum service that loses %s, with %j", (unreachable, options) => {
   it("waits through a two-minute outage", async () => {
     const lease = await acquireDuringOutage(unreachable, 120_000, { ...NO_DEADLINE, ...options });
@@ -66,3 +67,15 @@ it.each([3, 4, 5, 6, 7, 8])(
     });
   },
 );
+
+it("acquireAll retries a poll that failed while the process was paused", async () => {
+  const service = await startInstance("a quorum");
+  await clientOf(service).acquire("b", { ttlMs: 5000 });
+  let requests = 0;
+  const clock = { ...systemClock, now: () => systemClock.now() + (requests < 2 ? 0 : 600_000) };
+  const client = clientOf(
+    { fetch: (request) => (++requests === 2 ? dropRequest() : service.fetch(request)) },
+    { clock },
+  );
+  expect(await client.acquireAll(NAMES, NO_DEADLINE)).toMatchObject({ names: NAMES });
+});

@@ -1,5 +1,14 @@
 import { DAY_MS } from "../argument-limits.ts";
-import { type Deadline, instant, leaseValidityMs, msUntil, raceTimeout, requestTimeoutMs } from "../clock.ts";
+import {
+  type Deadline,
+  elapsedMs,
+  type Instant,
+  instant,
+  leaseValidityMs,
+  msUntil,
+  raceTimeout,
+  requestTimeoutMs,
+} from "../clock.ts";
 import { type AttemptTerms, type Claim, mutex, UNQUEUED_TERMS } from "../commands/acquire-attempt-fields.ts";
 import type { AcquireAllReply } from "../commands/decode-replies.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
@@ -10,6 +19,7 @@ import { acquire } from "../queue/acquire.ts";
 import { createClaim } from "../queue/acquire-attempt.ts";
 import type { AcquireCall } from "../queue/acquire-call.ts";
 import { ensureFullTtl } from "../queue/ensure-full-ttl.ts";
+import { QUEUE_RETENTION_MS } from "../queue/wait.ts";
 import type { WaitContext } from "../queue/wait-context.ts";
 import { retryOptionsWithin } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
@@ -112,6 +122,7 @@ export class AcquireAllAttempt {
     const sendAcquireAll = (coversAllNames && this.#sendWithPiggyback) || commands.acquireAll.bind(commands);
     const claim = coversAllNames ? this.#ownClaim : this.#claim;
     const retryWhile = () => pollsLeft(commands, acquireCall) > 0;
+    let lastReplyAt: Instant | undefined;
     for (;;) {
       let sentAt = acquireCall.started;
       const runOptions: RunOptions = {
@@ -129,15 +140,16 @@ export class AcquireAllAttempt {
       try {
         reply = await sendAcquireAll(names, claim, this.#attemptTerms, { ...runOptions, onSend, retryWhile });
       } catch (error) {
-        const canPollAgain = isPollingService(commands, acquireCall) && retryWhile();
+        // Wait through an outage for as long as a single lock does.
+        const hasRecentReply = lastReplyAt && elapsedMs(clock, lastReplyAt) < QUEUE_RETENTION_MS;
+        const canPollAgain = isPollingService(commands, acquireCall) && hasRecentReply && retryWhile();
         if (!hasCode(error, "unavailable") || !canPollAgain) throw error;
         acquireCall.outageDetector.cause = error;
         await sleepUntilNextPoll(this.#waitContext, acquireCall, sentAt);
         continue;
       }
-      // One node can report `ended` while the majority is down.
-      if (reply.status !== "ended" || !isPollingService(commands, acquireCall))
-        acquireCall.outageDetector.onReply();
+      lastReplyAt = instant(clock);
+      acquireCall.outageDetector.onReply();
       if (reply.status === "apart") return 0;
       if (reply.status === "ended") throw attemptEndedError(firstName, attemptId);
       if (reply.status === "granted") {

@@ -2,7 +2,6 @@ import { elapsedMs, type Instant, sleep } from "../clock.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
 import type { AcquireCall, BusyReply } from "../queue/acquire-call.ts";
 import { msUntilLastPoll } from "../queue/poll-planner.ts";
-import { QUEUE_RETENTION_MS } from "../queue/wait.ts";
 import type { WaitContext } from "../queue/wait-context.ts";
 
 // A quorum has no queue, so `acquireAll` polls for all its locks instead of waiting for them one at a time.
@@ -22,10 +21,9 @@ export function isPollingService(commands: LockCommands, call: AcquireCall): boo
 }
 
 export function pollsLeft(commands: LockCommands, call: AcquireCall): number {
-  if (!isPollingService(commands, call)) return Number.POSITIVE_INFINITY;
-  // Give up on an outage no sooner than a single lock, whose last poll is retried for one TTL.
-  if (call.outageDetector.unansweredForMs() >= QUEUE_RETENTION_MS + call.options.ttlMs) return 0;
-  return call.options.maxRequests - call.requests;
+  return isPollingService(commands, call)
+    ? call.options.maxRequests - call.requests
+    : Number.POSITIVE_INFINITY;
 }
 
 /** Spreads the remaining polls over the wait, and leaves time for a final one. Throws if the wait is over. */

@@ -50,12 +50,6 @@ export class OutageDetector {
     this.cause = this.#context.health.downAt = undefined;
   }
 
-  /** How long requests have gone unanswered. */
-  unansweredForMs(): number {
-    const now = this.#context.clock.now();
-    return now - (this.#pendingSendTimes[0] ?? now);
-  }
-
   /** Returns `undefined` unless the store is down. */
   error(): HoldfastError | undefined {
     const { clock, health } = this.#context;
