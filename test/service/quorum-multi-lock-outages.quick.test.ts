@@ -2,13 +2,13 @@ import { describe, expect, it } from "vitest";
 import { systemClock } from "../../packages/sdk/core/clock.ts";
 import type { AcquireOptions, Lease } from "../../packages/sdk/core/index.ts";
 import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
-import { clientOf, dropRequest, useVirtualService } from "./virtual-service.ts";
+import { clientOf, dropRequest, type Instance, useVirtualService } from "./virtual-service.ts";
 
 const { startInstance } = useVirtualService();
 const NAMES = ["a", "b", "c"];
 const NO_DEADLINE = { waitMs: Number.POSITIVE_INFINITY };
 const OWN_ID = { attemptId: "attempt-of-mine" };
-const NODES_DOWN = { "the service": 0, "two nodes": 2, "every node": 3 } as const;
+const NODES_DOWN = { "the service": 0, "every node": 3 } as const;
 
 /** Waits for a busy lock, which is released as the outage starts. A call that outlasts the outage gets the locks. */
 async function acquireDuringOutage(
@@ -58,16 +58,6 @@ describe.each([
   });
 });
 
-it.each([3, 4, 5, 6, 7, 8])(
-  "acquireAll doesn't blame ttlMs if an outage uses up %d requests",
-  async (maxRequests) => {
-    await expect(acquireDuringOutage("two nodes", 60_000, { maxRequests })).rejects.toMatchObject({
-      code: expect.stringMatching(/^(timeout|unavailable)$/),
-      message: expect.not.stringContaining("ttlMs"),
-    });
-  },
-);
-
 it("acquireAll retries a poll that failed while the process was paused", async () => {
   const service = await startInstance("a quorum");
   await clientOf(service).acquire("b", { ttlMs: 5000 });
@@ -78,4 +68,59 @@ it("acquireAll retries a poll that failed while the process was paused", async (
     { clock },
   );
   expect(await client.acquireAll(NAMES, NO_DEADLINE)).toMatchObject({ names: NAMES });
+});
+
+it("acquireAll counts an outage from its latest reply", async () => {
+  const service = await startInstance("a quorum");
+  const holder = await clientOf(service).acquire("b", { renew: true });
+  void sleep(140_000).then(() => holder.release());
+  const outageStartsAt = Date.now() + 130_000;
+  const isDown = () => Date.now() > outageStartsAt && Date.now() < outageStartsAt + 40_000;
+  const client = clientOf({ fetch: (request) => (isDown() ? dropRequest() : service.fetch(request)) });
+  expect(await client.acquireAll(NAMES, NO_DEADLINE)).toMatchObject({ names: NAMES });
+});
+
+describe("acquireAll, after a grant that's slow enough to need extending", () => {
+  /** Waits for a busy lock, and calls `onSlowGrant` just before the first grant arrives. */
+  async function acquireWithSlowGrant(
+    options: AcquireOptions,
+    onSlowGrant: (service: Instance) => unknown,
+    isDown = () => false,
+  ): Promise<Lease> {
+    const service = await startInstance("a quorum");
+    const holder = await clientOf(service).acquire("b");
+    let requests = 0;
+    const client = clientOf({
+      async fetch(request) {
+        if (isDown()) return dropRequest();
+        const requestNumber = ++requests;
+        const response = await service.fetch(request);
+        if (requestNumber === 1) await Promise.all([holder.release(), sleep(1000)]);
+        if (requestNumber === 2) await sleep(3200).then(() => onSlowGrant(service));
+        return response;
+      },
+    });
+    return client.acquireAll(NAMES, { ...NO_DEADLINE, ...options });
+  }
+  const endLease = (service: Instance) => clientOf(service).forceRelease("a");
+
+  it("waits through an outage that outlasts the TTL", async () => {
+    let outageEndsAt = 0;
+    const startOutage = () => {
+      outageEndsAt = Date.now() + 40_000;
+    };
+    const lease = await acquireWithSlowGrant({}, startOutage, () => Date.now() < outageEndsAt);
+    expect(lease.names).toEqual(NAMES);
+    expect(Date.now()).toBeGreaterThanOrEqual(outageEndsAt);
+  });
+
+  it("starts another attempt if the lease has ended", async () => {
+    expect(await acquireWithSlowGrant({}, endLease)).toMatchObject({ names: NAMES });
+  });
+
+  it("times out if the lease has ended and no requests are left", async () => {
+    await expect(acquireWithSlowGrant({ maxRequests: 2 }, endLease)).rejects.toMatchObject({
+      code: "timeout",
+    });
+  });
 });

@@ -122,7 +122,7 @@ export class AcquireAllAttempt {
     const sendAcquireAll = (coversAllNames && this.#sendWithPiggyback) || commands.acquireAll.bind(commands);
     const claim = coversAllNames ? this.#ownClaim : this.#claim;
     const retryWhile = () => pollsLeft(commands, acquireCall) > 0;
-    let lastReplyAt: Instant | undefined;
+    let lastBusyAt: Instant | undefined;
     for (;;) {
       let sentAt = acquireCall.started;
       const runOptions: RunOptions = {
@@ -139,28 +139,28 @@ export class AcquireAllAttempt {
       let reply: AcquireAllReply;
       try {
         reply = await sendAcquireAll(names, claim, this.#attemptTerms, { ...runOptions, onSend, retryWhile });
+        acquireCall.outageDetector.onReply();
+        if (reply.status === "granted") {
+          const { owner, fences, remainingMs } = reply;
+          const grant = { names, claim: { ...this.#claim, owner }, ttlMs, sentAt, remainingMs };
+          const deadline = await ensureFullTtl(this.#waitContext, grant, runOptions);
+          if (coversAllNames && this.#lease) this.#replaceLease(fences, deadline);
+          else this.#addGrant(owner, fences, deadline);
+          this.#pendingRequestCount--;
+          return names.length;
+        }
       } catch (error) {
         // Wait through an outage for as long as a single lock does.
-        const hasRecentReply = lastReplyAt && elapsedMs(clock, lastReplyAt) < QUEUE_RETENTION_MS;
+        const hasRecentReply = lastBusyAt && elapsedMs(clock, lastBusyAt) < QUEUE_RETENTION_MS;
         const canPollAgain = isPollingService(commands, acquireCall) && hasRecentReply && retryWhile();
-        if (!hasCode(error, "unavailable") || !canPollAgain) throw error;
+        if (!hasCode(error, "unavailable") || error instanceof MissedLeaseError || !canPollAgain) throw error;
         acquireCall.outageDetector.cause = error;
         await sleepUntilNextPoll(this.#waitContext, acquireCall, sentAt);
         continue;
       }
-      lastReplyAt = instant(clock);
-      acquireCall.outageDetector.onReply();
       if (reply.status === "apart") return 0;
       if (reply.status === "ended") throw attemptEndedError(firstName, attemptId);
-      if (reply.status === "granted") {
-        const { owner, fences, remainingMs } = reply;
-        const grant = { names, claim: { ...this.#claim, owner }, ttlMs, sentAt, remainingMs };
-        const deadline = await ensureFullTtl(this.#waitContext, grant, runOptions);
-        if (coversAllNames && this.#lease) this.#replaceLease(fences, deadline);
-        else this.#addGrant(owner, fences, deadline);
-        this.#pendingRequestCount--;
-        return names.length;
-      }
+      lastBusyAt = instant(clock);
       if (!reply.unsettled) this.#pendingRequestCount--;
       const { blocked, freeInMs, heldForMs, retryInMs } = reply;
       const name = names[blocked] ?? firstName;
