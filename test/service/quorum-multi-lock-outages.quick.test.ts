@@ -114,6 +114,16 @@ describe("acquireAll, after a grant that's slow enough to need extending", () =>
     expect(Date.now()).toBeGreaterThanOrEqual(outageEndsAt);
   });
 
+  it("reports an outage that outlasts the wait", async () => {
+    let isDown = false;
+    const startOutage = () => {
+      isDown = true;
+    };
+    await expect(acquireWithSlowGrant({ waitMs: 20_000 }, startOutage, () => isDown)).rejects.toMatchObject({
+      code: "unavailable",
+    });
+  });
+
   it("starts another attempt if the lease has ended", async () => {
     expect(await acquireWithSlowGrant({}, endLease)).toMatchObject({ names: NAMES });
   });

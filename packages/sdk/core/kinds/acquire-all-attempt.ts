@@ -143,7 +143,10 @@ export class AcquireAllAttempt {
         if (reply.status === "granted") {
           const { owner, fences, remainingMs } = reply;
           const grant = { names, claim: { ...this.#claim, owner }, ttlMs, sentAt, remainingMs };
-          const deadline = await ensureFullTtl(this.#waitContext, grant, runOptions);
+          const extendOptions = isPollingService(commands, acquireCall)
+            ? { ...runOptions, onSend: () => acquireCall.outageDetector.onSend() }
+            : runOptions;
+          const deadline = await ensureFullTtl(this.#waitContext, grant, extendOptions);
           if (coversAllNames && this.#lease) this.#replaceLease(fences, deadline);
           else this.#addGrant(owner, fences, deadline);
           this.#pendingRequestCount--;
