@@ -85,14 +85,14 @@ describe("acquireAll, after a grant that's slow enough to need extending", () =>
   async function acquireWithSlowGrant(
     options: AcquireOptions,
     onSlowGrant: (service: Instance) => unknown,
-    isDown = () => false,
+    isDown: (request: Request) => boolean = () => false,
   ): Promise<Lease> {
     const service = await startInstance("a quorum");
     const holder = await clientOf(service).acquire("b");
     let requests = 0;
     const client = clientOf({
       async fetch(request) {
-        if (isDown()) return dropRequest();
+        if (isDown(request)) return dropRequest();
         const requestNumber = ++requests;
         const response = await service.fetch(request);
         if (requestNumber === 1) await Promise.all([holder.release(), sleep(1000)]);
@@ -124,8 +124,41 @@ describe("acquireAll, after a grant that's slow enough to need extending", () =>
     });
   });
 
-  it("starts another attempt if the lease has ended", async () => {
-    expect(await acquireWithSlowGrant({}, endLease)).toMatchObject({ names: NAMES });
+  it("P1 keeps a later grant if the extension arrives after the nodes have forgotten the first", async () => {
+    let outageEndsAt = 0;
+    const startOutage = () => {
+      outageEndsAt = Date.now() + 100_000;
+    };
+    const delayedRequests: Request[] = [];
+    const lease = await acquireWithSlowGrant({}, startOutage, (request) => {
+      const isDown = Date.now() < outageEndsAt;
+      if (isDown && request.url.endsWith("/extend")) delayedRequests.push(request);
+      return isDown;
+    });
+
+    const service = await startInstance("a quorum");
+    expect(delayedRequests).not.toEqual([]);
+    for (const request of delayedRequests) await service.fetch(request);
+    // The service withdraws a lost lease's votes in the background.
+    await sleep(1000);
+    expect(lease.signal.aborted).toBe(false);
+    expect(await clientOf(service).tryAcquire("b")).toBeNull();
+  });
+
+  it("gives up during a four-minute outage", async () => {
+    let outageEndsAt = 0;
+    const startOutage = () => {
+      outageEndsAt = Date.now() + 240_000;
+    };
+    await expect(
+      acquireWithSlowGrant({}, startOutage, () => Date.now() < outageEndsAt),
+    ).rejects.toMatchObject({
+      code: "unavailable",
+    });
+  });
+
+  it("starts another attempt promptly if the lease has ended", async () => {
+    expect(await acquireWithSlowGrant({ waitMs: 10_000 }, endLease)).toMatchObject({ names: NAMES });
   });
 
   it("times out if the lease has ended and no requests are left", async () => {

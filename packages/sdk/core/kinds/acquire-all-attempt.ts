@@ -1,14 +1,5 @@
 import { DAY_MS } from "../argument-limits.ts";
-import {
-  type Deadline,
-  elapsedMs,
-  type Instant,
-  instant,
-  leaseValidityMs,
-  msUntil,
-  raceTimeout,
-  requestTimeoutMs,
-} from "../clock.ts";
+import { type Deadline, instant, leaseValidityMs, msUntil, raceTimeout, requestTimeoutMs } from "../clock.ts";
 import { type AttemptTerms, type Claim, mutex, UNQUEUED_TERMS } from "../commands/acquire-attempt-fields.ts";
 import type { AcquireAllReply } from "../commands/decode-replies.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
@@ -19,11 +10,16 @@ import { acquire } from "../queue/acquire.ts";
 import { createClaim } from "../queue/acquire-attempt.ts";
 import type { AcquireCall } from "../queue/acquire-call.ts";
 import { ensureFullTtl } from "../queue/ensure-full-ttl.ts";
-import { QUEUE_RETENTION_MS } from "../queue/wait.ts";
 import type { WaitContext } from "../queue/wait-context.ts";
 import { retryOptionsWithin } from "../store/retry.ts";
 import type { RunOptions } from "../store/store.ts";
-import { isPolling, isPollingService, pollsLeft, sleepUntilNextPoll } from "./acquire-all-polling.ts";
+import {
+  canPollAgain,
+  isPolling,
+  isPollingService,
+  pollsLeft,
+  sleepUntilNextPoll,
+} from "./acquire-all-polling.ts";
 
 export type SendAcquireAll = LockCommands["acquireAll"];
 
@@ -122,7 +118,6 @@ export class AcquireAllAttempt {
     const sendAcquireAll = (coversAllNames && this.#sendWithPiggyback) || commands.acquireAll.bind(commands);
     const claim = coversAllNames ? this.#ownClaim : this.#claim;
     const retryWhile = () => pollsLeft(commands, acquireCall) > 0;
-    let lastBusyAt: Instant | undefined;
     for (;;) {
       let sentAt = acquireCall.started;
       const runOptions: RunOptions = {
@@ -139,31 +134,29 @@ export class AcquireAllAttempt {
       let reply: AcquireAllReply;
       try {
         reply = await sendAcquireAll(names, claim, this.#attemptTerms, { ...runOptions, onSend, retryWhile });
-        acquireCall.outageDetector.onReply();
-        if (reply.status === "granted") {
-          const { owner, fences, remainingMs } = reply;
-          const grant = { names, claim: { ...this.#claim, owner }, ttlMs, sentAt, remainingMs };
-          const extendOptions = isPollingService(commands, acquireCall)
-            ? { ...runOptions, onSend: () => acquireCall.outageDetector.onSend() }
-            : runOptions;
-          const deadline = await ensureFullTtl(this.#waitContext, grant, extendOptions);
-          if (coversAllNames && this.#lease) this.#replaceLease(fences, deadline);
-          else this.#addGrant(owner, fences, deadline);
-          this.#pendingRequestCount--;
-          return names.length;
-        }
       } catch (error) {
-        // Wait through an outage for as long as a single lock does.
-        const hasRecentReply = lastBusyAt && elapsedMs(clock, lastBusyAt) < QUEUE_RETENTION_MS;
-        const canPollAgain = isPollingService(commands, acquireCall) && hasRecentReply && retryWhile();
-        if (!hasCode(error, "unavailable") || error instanceof MissedLeaseError || !canPollAgain) throw error;
+        const keepsAttempt = isPollingService(commands, acquireCall) && canPollAgain(commands, acquireCall);
+        if (!hasCode(error, "unavailable") || !keepsAttempt) throw error;
         acquireCall.outageDetector.cause = error;
         await sleepUntilNextPoll(this.#waitContext, acquireCall, sentAt);
         continue;
       }
+      acquireCall.outageDetector.onReply();
       if (reply.status === "apart") return 0;
       if (reply.status === "ended") throw attemptEndedError(firstName, attemptId);
-      lastBusyAt = instant(clock);
+      if (reply.status === "granted") {
+        const { owner, fences, remainingMs } = reply;
+        const grant = { names, claim: { ...this.#claim, owner }, ttlMs, sentAt, remainingMs };
+        const extendOptions = isPollingService(commands, acquireCall)
+          ? { ...runOptions, onSend: () => acquireCall.outageDetector.onSend() }
+          : runOptions;
+        // If this fails, the attempt must end. A late extend request could release a second grant to the same claim.
+        const deadline = await ensureFullTtl(this.#waitContext, grant, extendOptions);
+        if (coversAllNames && this.#lease) this.#replaceLease(fences, deadline);
+        else this.#addGrant(owner, fences, deadline);
+        this.#pendingRequestCount--;
+        return names.length;
+      }
       if (!reply.unsettled) this.#pendingRequestCount--;
       const { blocked, freeInMs, heldForMs, retryInMs } = reply;
       const name = names[blocked] ?? firstName;

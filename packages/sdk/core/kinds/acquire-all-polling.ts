@@ -2,6 +2,7 @@ import { elapsedMs, type Instant, sleep } from "../clock.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
 import type { AcquireCall, BusyReply } from "../queue/acquire-call.ts";
 import { msUntilLastPoll } from "../queue/poll-planner.ts";
+import { QUEUE_RETENTION_MS } from "../queue/wait.ts";
 import type { WaitContext } from "../queue/wait-context.ts";
 
 // A quorum has no queue, so `acquireAll` polls for all its locks instead of waiting for them one at a time.
@@ -24,6 +25,12 @@ export function pollsLeft(commands: LockCommands, call: AcquireCall): number {
   return isPollingService(commands, call)
     ? call.options.maxRequests - call.requests
     : Number.POSITIVE_INFINITY;
+}
+
+/** Whether to poll again after `unavailable`. Through the service, the limits are the same as for a single lock. */
+export function canPollAgain(commands: LockCommands, call: AcquireCall): boolean {
+  if (!isPollingService(commands, call)) return isPolling(call);
+  return pollsLeft(commands, call) > 0 && call.msSinceBusyReply() < QUEUE_RETENTION_MS;
 }
 
 /** Spreads the remaining polls over the wait, and leaves time for a final one. Throws if the wait is over. */
