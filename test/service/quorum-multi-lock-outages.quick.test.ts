@@ -70,6 +70,21 @@ it("acquireAll retries a poll that failed while the process was paused", async (
   expect(await client.acquireAll(NAMES, NO_DEADLINE)).toMatchObject({ names: NAMES });
 });
 
+it("acquireAll stops polling if its API key is rejected", async () => {
+  const service = await startInstance("a quorum");
+  await clientOf(service).acquire("b", { ttlMs: 5000 });
+  let polls = 0;
+  const client = clientOf({
+    fetch(request) {
+      if (request.url.endsWith("/acquire")) polls++;
+      if (polls > 1) request.headers.set("authorization", "Bearer a-key-that-was-revoked");
+      return service.fetch(request);
+    },
+  });
+  await expect(client.acquireAll(NAMES, NO_DEADLINE)).rejects.toMatchObject({ code: "unauthorized" });
+  expect(polls).toBe(2);
+});
+
 it("acquireAll counts an outage from its latest reply", async () => {
   const service = await startInstance("a quorum");
   const holder = await clientOf(service).acquire("b", { renew: true });
@@ -145,16 +160,17 @@ describe("acquireAll, after a grant that's slow enough to need extending", () =>
     expect(await clientOf(service).tryAcquire("b")).toBeNull();
   });
 
-  it("gives up during a four-minute outage", async () => {
+  it.each([
+    ["a four-minute outage", 240_000, {}],
+    ["an outage that outlasts the TTL, if it can't change its attempt ID", 40_000, OWN_ID],
+  ])("gives up during %s", async (_, outageMs, options) => {
     let outageEndsAt = 0;
     const startOutage = () => {
-      outageEndsAt = Date.now() + 240_000;
+      outageEndsAt = Date.now() + outageMs;
     };
     await expect(
-      acquireWithSlowGrant({}, startOutage, () => Date.now() < outageEndsAt),
-    ).rejects.toMatchObject({
-      code: "unavailable",
-    });
+      acquireWithSlowGrant(options, startOutage, () => Date.now() < outageEndsAt),
+    ).rejects.toMatchObject({ code: "unavailable" });
   });
 
   it("starts another attempt promptly if the lease has ended", async () => {
