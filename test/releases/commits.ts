@@ -16,6 +16,7 @@ export const RELEASE_COMMITS = {
   "prerelease 14": "b2fad3d3",
   "prerelease 15": "0ee20c0a",
   "prerelease 16": "09f9eefe",
+  "prerelease 17": "7b41acec",
 } as const;
 
 export type ReleaseName = keyof typeof RELEASE_COMMITS;
@@ -24,4 +25,4 @@ export type ReleaseName = keyof typeof RELEASE_COMMITS;
  * The commit whose tests the last-release check runs: the last release, or the end of a later series that only reworded
  * messages or test titles, or renamed internals. See docs/maintainers/testing.md before you move it.
  */
-export const BASELINE = "09f9eefe";
+export const BASELINE = "7b41acec";
