@@ -9,6 +9,7 @@ export { onAbort } from "./core/abort-signals.ts";
 export { MIN_TTL_MS, MODE_CHECK_FENCE } from "./core/argument-limits.ts";
 export { MAX_TIMER_MS, raceTimeout, sleep } from "./core/clock.ts";
 export { mutex } from "./core/commands/acquire-attempt-fields.ts";
+export type { StoreLeaseCommands } from "./core/commands/lease-commands.ts";
 export { listNames, scanKeys } from "./core/commands/list-keys.ts";
 export { listNamedLocks } from "./core/commands/list-locks.ts";
 export { ignoreUnreadable } from "./core/commands/lock-scripts.ts";

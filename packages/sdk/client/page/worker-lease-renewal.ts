@@ -74,6 +74,7 @@ function scheduleRenewals(transport: Transport, lease: LeaseState): () => void {
     const remainingMsList = readRemainingMs({ status: 200, body }, leasesToExtend.length);
     if (!remainingMsList) return;
     const remainingMs = Math.min(...remainingMsList);
+    lease.lostNames = names.filter((_, i) => remainingMsList[i] === 0);
     // Estimate when the worker sent the renewal. The worker received the order after `scheduledAt`, so the estimate is
     // never later than the actual send time.
     const sentAt = { now: scheduledAt.now + sentAfterMs, wall: scheduledAt.wall + sentAfterMs };

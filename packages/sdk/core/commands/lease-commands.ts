@@ -56,6 +56,10 @@ export interface StoreLeaseCommands extends LeaseCommands {
   readonly cancelAll?: (orphans: readonly Leftover[], options: RunOptions) => Promise<void>;
   /** Whether waiters must confirm every reservation, even one that covers the full TTL. Off by default. */
   readonly confirmsEveryGrant?: boolean;
+  /** Whether a lease is a majority of votes. Unset if the commands don't know. See `isQuorumLease`. */
+  readonly isQuorum?: boolean;
+  /** Whether each command is a request to the lock service. */
+  readonly isServiceClient?: boolean;
   /** Commands for `update`, if the store supports values. */
   readonly values?: ValueCommands;
 }

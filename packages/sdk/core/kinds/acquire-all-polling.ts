@@ -1,4 +1,5 @@
 import { elapsedMs, type Instant, sleep } from "../clock.ts";
+import type { StoreLeaseCommands } from "../commands/lease-commands.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
 import type { AcquireCall, BusyReply } from "../queue/acquire-call.ts";
 import { msUntilLastPoll } from "../queue/poll-planner.ts";
@@ -16,9 +17,11 @@ export function isPolling({ busy, options }: AcquireCall): boolean {
  * Through the service, polling honors `maxRequests` and keeps its attempt if a poll fails. Legacy: a `quorumStore`
  * has never done either, and enforcing the limit would make working programs time out.
  */
-export function isPollingService(commands: LockCommands, call: AcquireCall): boolean {
-  // Every store has `inspectAll`, but the service client doesn't.
-  return isPolling(call) && !commands.inspectAll;
+export function isPollingService(
+  { isServiceClient = false }: StoreLeaseCommands,
+  call: AcquireCall,
+): boolean {
+  return isServiceClient && isPolling(call);
 }
 
 export function pollsLeft(commands: LockCommands, call: AcquireCall): number {

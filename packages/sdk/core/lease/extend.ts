@@ -56,7 +56,10 @@ export async function sendExtensions(
   );
   const replies = await extendLocks(context, leasesToExtend, options);
   return extensions.map(({ lease }) => {
-    const reply = combineExtendReplies(replies.splice(0, lease.terms.names.length));
+    const { names } = lease.terms;
+    const lockReplies = replies.splice(0, names.length);
+    lease.lostNames = names.filter((_, i) => lockReplies[i]?.remainingMs === 0);
+    const reply = combineExtendReplies(lockReplies);
     const modeCheckFailure = modeCheckErrors?.has(lease) && {
       remainingMs: -1,
       error: modeCheckErrors.get(lease),

@@ -50,6 +50,8 @@ export class LeaseState {
   unansweredConversion: LeaseMode | undefined;
   /** Set while a release is in flight but hasn't ended the lease locally. */
   isReleasing = false;
+  /** The locks that the latest extension found were no longer held. */
+  lostNames: readonly string[] = [];
   /** A background write that must settle before the release. */
   lastWrite: Promise<void> | undefined;
   /** Replaces the release request, so the same request can also do other work. */
@@ -129,11 +131,15 @@ export class LeaseState {
     return kind === "readwrite" || (kind === "mutex" && this.#origin === "adopted");
   }
 
+  get mayBeInOtherProcess(): boolean {
+    return this.isHandedOver || this.#origin === "adopted";
+  }
+
   /** True if the mode is unknown, or if this is a write lease that another process also has and may have downgraded. */
   get needsModeCheck(): boolean {
     if (!this.isModeKnown) return true;
-    const isInOtherProcess = this.isHandedOver || this.#origin === "adopted";
-    return isInOtherProcess && this.#leaseInfo.kind === "readwrite" && this.#leaseInfo.mode === "exclusive";
+    const { kind, mode } = this.#leaseInfo;
+    return this.mayBeInOtherProcess && kind === "readwrite" && mode === "exclusive";
   }
 
   get hasEnded(): boolean {
