@@ -22,7 +22,8 @@ export const USAGE = `npm run simulate -- [options]
   --seeds N        how many runs (default 100)
   --from N         the first seed (default 1)
   --primitive P    ${PRIMITIVE_NAMES.join(", ")}; default: each seed has one of them.
-                   quorum: over 3 or 5 servers; cron, once: the functions of holdfast/cron
+                   quorum: over 3 or 5 servers; late-quorum: with requests up to ten minutes late;
+                   cron, once: the functions of holdfast/cron
   --scene S        ${SCENARIO_NAMES.join(", ")}; default: each seed has one of them
   --faults LIST    all (default), none, or some of: ${FAULT_KINDS.join(", ")}
   --mutants        test each deliberate bug in the scripts and the SDK, and show which seed finds it

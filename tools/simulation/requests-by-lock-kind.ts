@@ -136,5 +136,5 @@ export type PrimitiveName = keyof typeof PRIMITIVES;
 export const PRIMITIVE_NAMES = Object.keys(PRIMITIVES) as PrimitiveName[];
 
 /** What a run can simulate: a lock type, a quorum, or jobs. */
-export const SIMULATION_KINDS = [...PRIMITIVE_NAMES, "quorum", "cron", "once"] as const;
+export const SIMULATION_KINDS = [...PRIMITIVE_NAMES, "quorum", "late-quorum", "cron", "once"] as const;
 export type SimulationKind = (typeof SIMULATION_KINDS)[number];

@@ -3,7 +3,7 @@ import type { OnceRun } from "../../../packages/sdk/cron/index.ts";
 
 const EXPECTED_CODES = ["unavailable", "timeout", "lost"];
 
-type LeaseView = Pick<Lease, "name" | "names" | "mode" | "fence" | "signal" | "remainingMs">;
+export type LeaseView = Pick<Lease, "name" | "names" | "mode" | "fence" | "signal" | "remainingMs">;
 
 const isTrusted = (lease: LeaseView) => lease.remainingMs() > 0 && !lease.signal.aborted;
 
@@ -11,6 +11,8 @@ const isTrusted = (lease: LeaseView) => lease.remainingMs() > 0 && !lease.signal
 export class Checker {
   readonly violations: string[] = [];
   grantCount = 0;
+  /** Whether a quorum node has lost its data, which can cost a lease its majority. */
+  hasLostData = false;
   readonly #startedAt = Date.now();
   readonly #holders = new Set<LeaseView>();
   readonly #grants: Pick<Lease, "names" | "mode" | "fence">[] = [];
@@ -29,8 +31,8 @@ export class Checker {
       [Symbol.dispose]: () => {
         this.#holders.delete(lease);
         const { reason } = lease.signal;
-        // Nobody steals, and no data is lost, so this shows a possible overlap even if no rival came along.
-        if (reason instanceof LockLostError && reason.reason === "taken")
+        // Nobody steals, so this shows a possible overlap even if no rival came along.
+        if (reason instanceof LockLostError && reason.reason === "taken" && !this.hasLostData)
           this.fail(`a live lease was deleted: ${lease.name} (${lease.fence})`);
       },
     };

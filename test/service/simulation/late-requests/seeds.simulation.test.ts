@@ -1,0 +1,32 @@
+import { afterAll, describe, expect, it } from "vitest";
+import { PROPERTY_SEED } from "../../../support/property-seed.ts";
+import { simulate } from "./simulate.ts";
+
+/** For a longer search, set `HOLDFAST_LATE_SEEDS` to a count and `HOLDFAST_PROPERTY_SEED` to the first seed. */
+const { HOLDFAST_LATE_SEEDS } = process.env;
+const SEEDS = Array.from({ length: Number(HOLDFAST_LATE_SEEDS || 5) }, (_, i) => PROPERTY_SEED + i);
+
+describe.each([
+  { title: "a quorum service", usesService: true, nodeCount: 3 },
+  { title: "a single-database service", usesService: true, nodeCount: 0 },
+  { title: "a direct quorum", usesService: false, nodeCount: 3 },
+  { title: "a direct database", usesService: false, nodeCount: 0 },
+])("$title with requests up to ten minutes late", (route) => {
+  const totals = { seeds: 0, grants: 0, lateRequests: 0 };
+
+  it.each(SEEDS)("P1 has one holder with seed %i", { timeout: 240_000 }, async (seed) => {
+    const { violations, grantCount, lateRequestCount } = await simulate(route, seed);
+    totals.seeds++;
+    totals.grants += grantCount;
+    totals.lateRequests += lateRequestCount;
+    expect(violations, violations.join("\n")).toEqual([]);
+  });
+
+  afterAll(() => {
+    if (HOLDFAST_LATE_SEEDS) process.stderr.write(`${route.title}: ${JSON.stringify(totals)}\n`);
+    // Faults can make every call of a single seed fail.
+    if (totals.seeds < 5) return;
+    expect(totals.grants).toBeGreaterThan(totals.seeds / 2);
+    expect(totals.lateRequests).toBeGreaterThan(totals.seeds);
+  });
+});
