@@ -47,10 +47,19 @@ test.each([
   },
 );
 
-test("a script is resent without allow-key-locking if Kvrocks rejects the flag", async () => {
-  const { commands, fetch } = server({ refusal: "ERR Unknown flag given: allow-key-locking" });
-  expect(await run("https://kvrocks.invalid", fetch)).toBe(1);
+test.each([
+  ["Kvrocks rejects the flag", "ERR Unknown flag given: allow-key-locking"],
+  ["the server returns Lua's own syntax error", "ERR user_script:2: unexpected symbol near '#'"],
+])("a script is resent without allow-key-locking if %s", async (_, refusal) => {
+  const { commands, fetch } = server({ refusal });
+  expect(await run("https://store.invalid", fetch)).toBe(1);
   expect(commands).toEqual(["EVALSHA flagged", "EVAL flagged", "EVALSHA plain", "EVAL plain"]);
+});
+
+test("a script keeps allow-key-locking if Lua's syntax error is about something other than the shebang", async () => {
+  const { commands, fetch } = server({ refusal: "ERR user_script:2: unexpected symbol near ')'" });
+  await expect(run("https://store.invalid", fetch)).rejects.toThrow("unexpected symbol");
+  expect(commands).not.toContain("EVALSHA plain");
 });
 
 test("calls to a loaded script are sent concurrently, and only one resends the source after a cache flush", async () => {

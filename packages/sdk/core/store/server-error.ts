@@ -131,7 +131,7 @@ const ERROR_RULES: readonly ErrorRule[] = [
   },
   {
     pattern:
-      /^(NOSCRIPT|unknown (redis )?command|command is not|(unexpected|unknown) flag|error compiling|syntax error|write commands)/i,
+      /^(NOSCRIPT|unknown (redis )?command|command is not|(unexpected|unknown) flag|error compiling|@?user_script:\d+: unexpected symbol near '#'|syntax error|write commands)/i,
     code: "refused",
     advice: "check that the server is Redis 6.2 or newer and allows EVAL",
   },
