@@ -203,6 +203,26 @@ describe("holdfast doctor with a misconfigured or limited database", () => {
     expect(checks["script-limit"]).toMatchObject({ status: "fine", data: { ranMs: expect.any(Number) } });
   });
 
+  it("declares a key in the namespace for every script", async () => {
+    const gateway = await newGateway();
+    const scripts: string[][] = [];
+    await using front = await serve(async (request, response) => {
+      const sent = await text(request).catch(() => "");
+      if (sent.startsWith('["EVAL')) scripts.push(JSON.parse(sent));
+      if (sent.startsWith('[["EVAL')) scripts.push(...JSON.parse(sent));
+      const headers = { authorization: `Bearer ${TOKEN}` };
+      forward(gateway.url + request.url, { method: request.method, headers })
+        .on("response", (reply) => reply.pipe(response.writeHead(Number(reply.statusCode), reply.headers)))
+        .on("error", () => response.destroy())
+        .end(sent);
+    });
+    const { report } = await examine({ rest: front.url }, "--script-limit", "--namespace", "shop");
+    expect(report).toMatchObject({ ok: true, keysLeft: 0 });
+    const keyless = scripts.filter(([, , keyCount, key]) => keyCount === "0" || !key?.startsWith("shop:"));
+    expect(scripts).not.toEqual([]);
+    expect(keyless.map(([, source]) => source)).toEqual([]);
+  });
+
   it("passes with advice about latency if the round trip takes 300 ms", async () => {
     const gateway = await newGateway();
     await using far = await startTcpProxy(gateway.port);

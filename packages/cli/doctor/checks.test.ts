@@ -111,7 +111,7 @@ describe("doctor checks against mock servers", () => {
       const random = fc.sample(fc.integer({ min: 0, max: 40 }), { seed, numRuns: 100 });
       const ran: number[] = [];
       const host = server("Upstash", () => undefined);
-      const ask: DoctorDatabase["ask"] = async ([name, , , count]) => {
+      const ask: DoctorDatabase["ask"] = async ([name, , , , count]) => {
         if (name === "INFO") return { result: "" };
         // Simulates 200,000 iterations per millisecond.
         const ms = Number(count) / 200_000;

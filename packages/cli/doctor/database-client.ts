@@ -36,11 +36,14 @@ export function unwrapReply(reply: CommandReply): unknown {
 
 export class ServerRefused extends Error {}
 
-/** Keep `luaSource` constant so the server caches it only once. */
+/**
+ * Keep `luaSource` constant so the server caches it only once. Pass a key in the namespace even if the script uses none,
+ * because ElastiCache Serverless rejects scripts without keys, and an ACL may deny other keys.
+ */
 export function evalScript(
   { database }: { readonly database: DoctorDatabase },
   luaSource: string,
-  keys: readonly string[] = [],
+  keys: readonly string[],
   args: readonly string[] = [],
   timeoutMs?: number,
 ): Promise<CommandReply> {

@@ -113,10 +113,11 @@ export const scriptsCheck: Check = {
       "not-supported":
         "Enable EVAL and EVALSHA on the server, or use another server. Locks need Lua scripts.",
     };
-    const evalReply = await evalScript(context, "return 1");
+    const key = context.key("unused");
+    const evalReply = await evalScript(context, "return 1", [key]);
     if ("error" in evalReply)
       return serverErrorFinding(context.namespace, "error", evalReply.error, fixByStatus);
-    const evalShaReply = await context.database.ask(["EVALSHA", UNKNOWN_DIGEST, "0"]);
+    const evalShaReply = await context.database.ask(["EVALSHA", UNKNOWN_DIGEST, "1", key]);
     if ("error" in evalShaReply && evalShaReply.error.includes("NOSCRIPT"))
       return successFinding("EVAL and EVALSHA work");
     if ("error" in evalShaReply)
@@ -140,7 +141,7 @@ export const sha1Check: Check = {
   id: "sha1hex",
   optional: true,
   async run(context) {
-    const reply = await evalScript(context, "return redis.sha1hex('abc')");
+    const reply = await evalScript(context, "return redis.sha1hex('abc')", [context.key("unused")]);
     if ("result" in reply && reply.result === DIGEST_OF_ABC)
       return successFinding("redis.sha1hex is available");
     const impactText =

@@ -32,7 +32,8 @@ export const scriptMemoryCheck: Check = {
   id: "script-memory",
   optional: true,
   async run(context) {
-    const allocate = (kB: number) => evalScript(context, ALLOCATE_SCRIPT, [], [String(kB)]);
+    const allocate = (kB: number) =>
+      evalScript(context, ALLOCATE_SCRIPT, [context.key("unused")], [String(kB)]);
     // Rule out errors unrelated to memory.
     const baselineReply = await allocate(0);
     if ("error" in baselineReply)

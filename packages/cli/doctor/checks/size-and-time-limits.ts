@@ -27,7 +27,7 @@ export const requestSizeCheck: Check = {
         const reply = await evalScript(
           context,
           "return #ARGV[1]",
-          [],
+          [context.key("unused")],
           ["x".repeat(sizeBytes)],
           UPLOAD_TIMEOUT_MS,
         );
@@ -105,7 +105,8 @@ export const scriptTimeLimitCheck: Check = {
 async function measureScriptLimit(context: CheckContext): Promise<Finding> {
   const timeBusyLoop = async (iterations: number) => {
     const sentAt = performance.now();
-    const answer = await evalScript(context, BUSY_LOOP_SCRIPT, [], [String(Math.floor(iterations))]);
+    const keys = [context.key("unused")];
+    const answer = await evalScript(context, BUSY_LOOP_SCRIPT, keys, [String(Math.floor(iterations))]);
     return { ms: performance.now() - sentAt, answer };
   };
   let baselineLatencyMs = Number.POSITIVE_INFINITY;

@@ -31,6 +31,7 @@ export const notificationsCheck: Check = {
   async run(context) {
     const { subscribe } = await context.newStore();
     const channel = testChannelName(context);
+    const keys = [context.key("unused")];
     let onMessage = (_message: string) => {};
     const subscriptionController = new AbortController();
     const signal = AbortSignal.any([subscriptionController.signal, context.signal]);
@@ -50,7 +51,7 @@ export const notificationsCheck: Check = {
         const deliveryDelay = new Promise<number>((resolve) => {
           onMessage = (message) => message === text && resolve(performance.now() - sentAt);
         });
-        const subscriberCount = unwrapReply(await evalScript(context, PUBLISH_SCRIPT, [], [channel, text]));
+        const subscriberCount = unwrapReply(await evalScript(context, PUBLISH_SCRIPT, keys, [channel, text]));
         hasSubscriberCount &&= Number(subscriberCount) > 0;
         const timeoutSignal = abortAfter(DELIVERY_TIMEOUT_MS);
         deliveryDelaysMs.push(
@@ -108,7 +109,8 @@ export const publishPermissionCheck: Check = {
   id: "channels",
   optional: true,
   async run(context) {
-    const reply = await evalScript(context, PUBLISH_SCRIPT, [], [testChannelName(context), "-"]);
+    const keys = [context.key("unused")];
+    const reply = await evalScript(context, PUBLISH_SCRIPT, keys, [testChannelName(context), "-"]);
     if (!("error" in reply)) return successFinding(`can publish to ${context.namespace}:*`);
     const adviceText = `Add +publish and "&${context.namespace}:*" to the Redis user's ACL.`;
     return serverErrorFinding(
