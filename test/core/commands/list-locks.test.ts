@@ -7,7 +7,8 @@ import {
   type SurveyOptions,
   survey,
 } from "../../../packages/sdk/core/commands/index.ts";
-import { restStore, type Store } from "../../../packages/sdk/core/index.ts";
+import { createLocks, restStore, type Store } from "../../../packages/sdk/core/index.ts";
+import { serverError } from "../../../packages/sdk/core/store/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
 import { readAllPages } from "../../support/read-all-lock-pages.ts";
 import { serverTimeMicros } from "../../support/redis-server-state.ts";
@@ -151,6 +152,37 @@ onEveryEngine("survey", (fixture) => {
       const expected = prefixes.map((other) => `${other}1`).filter((name) => name.startsWith(prefix));
       expect(namesOf(await all({ prefix })), prefix).toEqual(expected.sort());
     }
+  });
+
+  it.each(["has", "lacks"])(
+    "declares keys in the namespace to list locks if the store %s scan",
+    async (mode) => {
+      const { locks, namespace, store } = inNewNamespace(fixture);
+      await locks.acquire("held");
+      const run = vi.fn(store.run);
+      const watched: Store = mode === "has" ? { ...store, run } : { run };
+      const pages = await readAllPages((from) => survey(watched, namespace, from));
+      expect(namesOf(pages.flat())).toContain("held");
+      await createLocks({ store: watched, namespace }).list();
+      for (const [{ name }, keys] of run.mock.calls)
+        expect(new Set(keys.map((key) => key.split(":")[0])), name).toEqual(new Set([namespace]));
+    },
+  );
+
+  it("finds locks on other shards if the store's endpoint hides a cluster", async () => {
+    const { locks, namespace, store } = inNewNamespace(fixture);
+    await locks.acquire("held");
+    const sharded: Store = {
+      ...store,
+      async run(script, keys, args, options) {
+        if (new Set(keys.map((key) => /\{.+?\}/.exec(key)?.[0])).size > 1)
+          throw serverError(script.name, "CROSSSLOT Keys in request don't hash to the same slot", keys);
+        // A script's SCAN only sees its own shard, which is empty here.
+        return store.run(script, keys, args.with(1, "nothing"), options);
+      },
+    };
+    const pages = await readAllPages((from) => survey(sharded, namespace, from));
+    expect(namesOf(pages.flat())).toContain("held");
   });
 
   it("reads each page's locks in one script call if the store can't run SCAN in scripts", async () => {

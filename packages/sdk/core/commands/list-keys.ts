@@ -28,9 +28,10 @@ export async function scanKeys(
   count: number,
   options: RunOptions,
 ): Promise<string[]> {
+  // Some servers reject a script without keys. The pattern serves as one, because it starts with the namespace.
   return decodeStrings(
     store.scan
       ? await store.scan(cursor, pattern, count, options)
-      : await store.run(listKeysScript, [], [cursor, pattern, String(count)], options),
+      : await store.run(listKeysScript, [pattern], [cursor, pattern, String(count)], options),
   );
 }

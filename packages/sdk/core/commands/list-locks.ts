@@ -84,7 +84,12 @@ export async function listLocks(
   if (!store.scan || store.scriptsScan) {
     try {
       const runOptions = { signal, retryWhile: () => !store.scan };
-      const reply = await runScript(listLocksScript, "inspect", [], [cursor, pattern, limit], runOptions);
+      // Some servers reject a script without keys. A cluster behind one endpoint would scan only one key's shard, so
+      // if we can fall back, declare keys in two slots to make it reject the script.
+      const hashTags = store.scan && !store.slotOf ? ["a", "b"] : ["a"];
+      const unusedKeys = hashTags.map((hashTag) => `${namespace}:{${hashTag}}:scan`);
+      const args = [cursor, pattern, limit];
+      const reply = await runScript(listLocksScript, "inspect", [], args, runOptions, unusedKeys);
       const page = decodePage(namespace, reply);
       return { locks: page.locks, cursor: toNextCursor(page.cursor) };
     } catch (error) {
@@ -104,7 +109,7 @@ export async function listLocks(
   };
 }
 
-/** Placeholders for the cursor, pattern, and limit. The script doesn't scan when it's given keys. */
+/** Placeholders for the cursor, pattern, and limit. The script doesn't scan when it's given locks. */
 const UNUSED_SCAN_ARGS = ["0", "", 1];
 
 export async function listNamedLocks(

@@ -1,6 +1,6 @@
 -- Lists a page of keys, for stores that can only run scripts.
 --
--- KEYS   none; the script scans for them
+-- KEYS   1 unused, because some servers reject a script without keys
 -- ARGV   1 cursor
 --        2 pattern
 --        3 how many keys to scan

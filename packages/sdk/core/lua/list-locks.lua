@@ -1,7 +1,7 @@
 -- Lists locks, one per row. It's read-only: expired leases are omitted, but no waiters are served. Also omits
 -- keys that aren't locks or were written by a newer version.
 --
--- KEYS   five keys per lock (lib/lock.lua); none to scan for locks
+-- KEYS   five keys per lock (lib/lock.lua); or only unused keys, to scan for locks
 -- ARGV   only for a scan:
 --        1 cursor
 --        2 pattern
@@ -72,7 +72,7 @@ local function search()
   end
 end
 
-if #KEYS == 0 then search() end
+if Lock.count() == 0 then search() end
 for i = 1, Lock.count() do
   add_row(Lock.keys(i).record)
 end
