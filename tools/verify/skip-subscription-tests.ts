@@ -42,7 +42,7 @@ async function hasNoSubscriberCount(store: Store): Promise<boolean> {
   try {
     await store.subscribe(channel, () => {}, controller.signal);
     const script = await createScript("return redis.call('PUBLISH', ARGV[1], ARGV[2])");
-    return (await store.run(script, [], [channel, "anybody?"])) === 0;
+    return (await store.run(script, [channel], [channel, "anybody?"])) === 0;
   } finally {
     controller.abort();
   }

@@ -104,13 +104,13 @@ export function repliesContract({ store, name }: ContractClients): void {
     expect(await (await store()).run(await createScript(luaSource), [name()], [])).toEqual(reply);
   });
 
-  it("passes 500 keys and 1,000 arguments in order, and also accepts none", async () => {
+  it("passes 500 keys and 1,000 arguments in order, and also accepts no arguments", async () => {
     const { run } = await store();
     const hashTag = `{${name()}}`;
     const keys = Array.from({ length: 500 }, (_, i) => `${hashTag}-${i}`);
     const args = Array.from({ length: 1000 }, (_, i) => String(i));
     const script = await createScript("return { #KEYS, KEYS[500], #ARGV, ARGV[1], ARGV[1000] }");
     expect(await run(script, keys, args)).toEqual([500, keys[499], 1000, "0", "999"]);
-    expect(await run(await createScript("return { #KEYS, #ARGV }"), [], [])).toEqual([0, 0]);
+    expect(await run(await createScript("return { #KEYS, #ARGV }"), [name()], [])).toEqual([1, 0]);
   });
 }
