@@ -2,6 +2,7 @@ import { globSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { DUMP_PAYLOADS, keyTtlsCheck } from "../../packages/cli/doctor/checks/key-ttls.ts";
+import { sha1Check } from "../../packages/cli/doctor/checks/required-commands.ts";
 import {
   isFirstDuplicateCheck,
   jobDuplicateCheck,
@@ -55,6 +56,14 @@ onRealEngine("holdfast doctor on a server whose Lua scripting differs from Redis
       expect(await check(which, forgetting)).toMatchObject({ status: "problem", severity: "error", found });
     },
   );
+
+  it("reports that jobs still run if redis.sha1hex is missing", async () => {
+    const withoutSha1 = (source: string) =>
+      `local redis = { call = redis.call, pcall = redis.pcall }\n${source}`;
+    expect(await check(jobDuplicateCheck, withoutSha1)).toMatchObject({ status: "fine" });
+    const cure = expect.stringContaining("jobs run");
+    expect(await check(sha1Check, withoutSha1)).toMatchObject({ status: "not-supported", cure });
+  });
 
   /** Replaces the RESTORE call for `dump` with the Lua expression `instead`. */
   const restoring = (dump: string, instead: string) => (source: string) =>

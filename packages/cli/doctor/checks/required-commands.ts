@@ -145,7 +145,7 @@ export const sha1Check: Check = {
     if ("result" in reply && reply.result === DIGEST_OF_ABC)
       return successFinding("redis.sha1hex is available");
     const impactText =
-      "Without sha1hex, locking works, but update(), inspect(), list(), jobs, and the dashboard fail.";
+      "Without sha1hex, locking works and jobs run, but update(), inspect(), list(), and the dashboard fail.";
     if ("error" in reply && !/sha1hex|attempt to call/i.test(reply.error))
       return serverErrorFinding(context.namespace, "warning", reply.error);
     return {
