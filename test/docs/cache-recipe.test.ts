@@ -89,6 +89,17 @@ onEveryEngine("the cache stampede sample", (f) => {
     expect(mostRequests()).toBeLessThanOrEqual(MAX_REQUESTS);
   });
 
+  it("renders once more and serves all other callers if a render hangs", async () => {
+    const { processes, render, burst, mostRequests } = await startSite(CALLERS + 1);
+    const [hung, ...others] = processes;
+    render.mockImplementationOnce(never);
+    void hung?.get();
+    await vi.waitFor(() => expect(render).toHaveBeenCalled());
+    expect(await burst(others)).toEqual(ALL_SERVED);
+    expect(render).toHaveBeenCalledTimes(2);
+    expect(mostRequests()).toBeLessThanOrEqual(MAX_REQUESTS);
+  });
+
   it.each([
     ["before the callers arrive", 0],
     ["during the render", 1000],
@@ -117,8 +128,9 @@ onEveryEngine("the cache stampede sample", (f) => {
     const { render, burst, mostRequests } = await startSite(CALLERS);
     render.mockImplementation(() => sleep(20_000).then(() => HTML));
     const outcomes = await burst();
-    expect(outcomes.toSorted()).toEqual([HTML, ...Array(CALLERS - 1).fill("timeout")]);
-    expect(render).toHaveBeenCalledOnce();
+    expect(outcomes.toSorted()).toEqual([HTML, HTML, ...Array(CALLERS - 2).fill("timeout")]);
+    // A second caller takes over after 10 seconds, and each render serves its own caller.
+    expect(render).toHaveBeenCalledTimes(2);
     expect(mostRequests()).toBeLessThanOrEqual(MAX_REQUESTS);
   });
 

@@ -141,6 +141,24 @@ onEveryEngine("the guides' code samples", (f) => {
     }
   });
 
+  it.each(["token.ts", "rotating-token.ts", "cookie-token.ts"])(
+    "%s refreshes again a minute after a refresh hangs",
+    async (recipe) => {
+      vi.stubEnv("HOLDFAST_NAMESPACE", f.name());
+      const { accessToken, refreshSession } = await load(recipe);
+      await f.gateway.command("SET", "crm:refresh-token", "1");
+      // Hashing takes real time, which virtual time doesn't wait for.
+      const digest = vi.spyOn(crypto.subtle, "digest").mockResolvedValue(new ArrayBuffer(32));
+      onTestFinished(() => digest.mockRestore());
+      const refresh = accessToken ?? refreshSession.bind(undefined, "cookie");
+      refresh(() => new Promise(() => {})).catch(() => {});
+      await sleep(60_000);
+      const exchange = vi.fn(async () => ({ access_token: "access", expires_in: 3600 }));
+      await refresh(exchange);
+      expect(exchange).toHaveBeenCalledOnce();
+    },
+  );
+
   it("each device's session is refreshed separately, and a request with the old cookie gets the new cookie", async () => {
     const processes = [await load("cookie-token.ts"), await load("cookie-token.ts")];
     // Hashing takes real time, which virtual time doesn't wait for.
@@ -313,6 +331,20 @@ onEveryEngine("the guides' code samples", (f) => {
     onTestFinished(() => void vi.unstubAllGlobals());
     await Promise.all(Array.from({ length: 20 }, () => callPartner("https://partner.test")));
     expect(streaming.most).toBe(5);
+  });
+
+  it("callPartner aborts a call that hangs for a minute", async () => {
+    const { callPartner } = await load("partner.ts");
+    const toDatabase = fetch;
+    vi.stubGlobal("fetch", (url: string, init: RequestInit) => {
+      if (url !== "https://partner.test") return toDatabase(url, init);
+      return new Promise((_, reject) =>
+        init.signal?.addEventListener("abort", () => reject(init.signal?.reason)),
+      );
+    });
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const call = Promise.race([callPartner("https://partner.test"), sleep(61_000)]);
+    await expect(call).rejects.toMatchObject({ reason: "max-hold" });
   });
 
   it("forwardEvents releases its semaphore permit if the client disconnects before the upstream API responds", async () => {

@@ -261,7 +261,7 @@ export const RECIPES: Readonly<Record<string, RecipeSpec>> = {
   "webhook-answer-once": once((app, { id }) => app.answerOnce(id, callProvider), threeDayDedupe, requiresId),
   "webhook-acknowledge-first > replyOnce": once((app, { event }) => app.replyOnce(event, callProvider), requiresId, serializesEvents),
   "webhook-acknowledge-first > answerFirst": once(callAckFirstWebhook, serializesEvents),
-  "without-the-lock": serialized((app) => app.getPage("42", { get: async () => undefined, set: async () => {} }, work), runsUnlocked),
+  "without-the-lock": serialized((app) => app.getPage("42", { get: async () => undefined, set: async () => {} }, work), runsUnlocked, skipFault("the work is slow", "Another caller takes over after 10 seconds. See cache-recipe.test.ts.")),
   "workflow-lock": serialized(runWorkflow),
 
   "migrating": serialized(asScript, insertWorkBefore("console.log")),
