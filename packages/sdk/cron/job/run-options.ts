@@ -35,7 +35,8 @@ export interface CronRunOptions extends CommonOptions {
   /**
    * How far this machine's clock can lag the scheduler's. A delivery that's early by up to this much, and at most a
    * quarter of the interval, is attributed to the upcoming scheduled time. Range: 0 to 86,400,000 ms. Default: one
-   * second per minute of the interval, clamped between 5 and 60 seconds.
+   * second per minute of the interval, clamped between 5 and 60 seconds. It also limits how far in the future an
+   * explicit `occurrence` can be, where it defaults to a minute.
    */
   readonly skewMs?: number;
   /**
