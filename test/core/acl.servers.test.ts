@@ -2,6 +2,7 @@ import { globSync, readFileSync } from "node:fs";
 import { Redis } from "@upstash/redis";
 import { afterEach, describe, expect, it, vi } from "vitest";
 import type { Gateway } from "../../packages/dev/gateway/index.ts";
+import { listLocks, storeConnection } from "../../packages/sdk/core/commands/index.ts";
 import {
   createGuard,
   createLocks,
@@ -125,6 +126,17 @@ onRealEngine("a token with the documented Redis ACL permissions", (f) => {
       expect(await lease.release()).toBe("released");
       await (await waiting).release();
     });
+  });
+
+  it("lists locks with read-only access to the keys", async () => {
+    const store = restStore({ url: f.gateway.url, token: TOKEN });
+    const name = f.name();
+    await f.gateway.command("FLUSHALL");
+    await createLocks({ store }).acquire(name);
+    await restrict("resetkeys", "%R~holdfast:*");
+    expect((await listLocks(store, "holdfast")).locks).toMatchObject([{ name }]);
+    const { commands } = storeConnection({ run: store.run }, "holdfast");
+    expect((await commands.list({ prefix: "", cursor: "0", limit: 100 }, {})).names).toEqual([name]);
   });
 
   it("list() and guards work with their additional documented permissions", async () => {

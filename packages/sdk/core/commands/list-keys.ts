@@ -1,3 +1,4 @@
+import { hasCode } from "../errors.ts";
 import { lockKeyScanPattern, parseLockName } from "../lock-names-and-keys.ts";
 import type { RunOptions, Store } from "../store/store.ts";
 import { decodeStrings } from "./decode-replies.ts";
@@ -28,10 +29,25 @@ export async function scanKeys(
   count: number,
   options: RunOptions,
 ): Promise<string[]> {
-  // Some servers reject a script without keys. The pattern serves as one, because it starts with the namespace.
+  // The pattern serves as the unused key, because it starts with the namespace.
   return decodeStrings(
     store.scan
       ? await store.scan(cursor, pattern, count, options)
-      : await store.run(listKeysScript, [pattern], [cursor, pattern, String(count)], options),
+      : await withUnusedKeys([pattern], (keys) =>
+          store.run(listKeysScript, keys, [cursor, pattern, String(count)], options),
+        ),
   );
+}
+
+/** Some servers reject a script without keys, but a read-only ACL rejects a script that has any. */
+export async function withUnusedKeys<T>(
+  keys: string[],
+  runScript: (keys: string[]) => Promise<T>,
+): Promise<T> {
+  try {
+    return await runScript(keys);
+  } catch (error) {
+    if (!hasCode(error, "unauthorized")) throw error;
+    return runScript([]);
+  }
 }

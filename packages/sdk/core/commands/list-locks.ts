@@ -18,7 +18,7 @@ import {
   decodeRows,
   decodeString,
 } from "./decode-replies.ts";
-import { scanKeys } from "./list-keys.ts";
+import { scanKeys, withUnusedKeys } from "./list-keys.ts";
 import { checkStore } from "./lock-client-connection.ts";
 import type { ListedLock } from "./read-lock-records.ts";
 import { scriptCaller } from "./run-lock-script.ts";
@@ -84,12 +84,14 @@ export async function listLocks(
   if (!store.scan || store.scriptsScan) {
     try {
       const runOptions = { signal, retryWhile: () => !store.scan };
-      // Some servers reject a script without keys. A cluster behind one endpoint would scan only one key's shard, so
-      // if we can fall back, declare keys in two slots to make it reject the script.
+      // A cluster behind one endpoint would scan only one key's shard, so if we can fall back, declare keys in two
+      // slots to make it reject the script.
       const hashTags = store.scan && !store.slotOf ? ["a", "b"] : ["a"];
       const unusedKeys = hashTags.map((hashTag) => `${namespace}:{${hashTag}}:scan`);
       const args = [cursor, pattern, limit];
-      const reply = await runScript(listLocksScript, "inspect", [], args, runOptions, unusedKeys);
+      const reply = await withUnusedKeys(unusedKeys, (keys) =>
+        runScript(listLocksScript, "inspect", [], args, runOptions, keys),
+      );
       const page = decodePage(namespace, reply);
       return { locks: page.locks, cursor: toNextCursor(page.cursor) };
     } catch (error) {
