@@ -7,7 +7,6 @@ import { FaultyLink } from "../faulty-link.ts";
 const MAX_DELAY_MS = 600_000;
 /** An outage delays this many requests and drops the rest, most of which are identical retries. */
 const MAX_DELAYED_REQUESTS = 12;
-const MAX_OUTAGES = 2;
 const GRANT_PATTERN = /"granted"|"lease"/;
 
 export interface FaultListener {
@@ -50,14 +49,21 @@ export class Host {
   };
   readonly #random: Random;
   readonly #listener: FaultListener;
+  readonly #ttlMs: number;
+  readonly #outageChance: { readonly grant: number; readonly other: number };
   #outagesLeft: number;
   #outage: Outage | undefined;
   #resumesAt = 0;
 
-  constructor(random: Random, listener: FaultListener) {
+  constructor(random: Random, listener: FaultListener, outageCount: number, ttlMs: number) {
     this.#random = random;
     this.#listener = listener;
-    this.#outagesLeft = random.whole(0, MAX_OUTAGES);
+    this.#outagesLeft = outageCount;
+    this.#ttlMs = ttlMs;
+    this.#outageChance = random.pick([
+      { grant: 0.9, other: 0.02 },
+      { grant: 0.2, other: 0.2 },
+    ]);
   }
 
   /** @param downForMs - The link starts out disconnected for this long. */
@@ -78,7 +84,8 @@ export class Host {
     const response = await handle();
     if (response.headers.get("content-type")?.startsWith("text/event-stream")) return response;
     const text = await response.text();
-    if (this.#random.chance(GRANT_PATTERN.test(text) ? 0.4 : 0.1)) this.#startOutage();
+    if (this.#random.chance(this.#outageChance[GRANT_PATTERN.test(text) ? "grant" : "other"]))
+      this.#startOutage();
     const outage = this.#outageOn(linkIndex);
     if (outage && outage.replyDelayMs === undefined) {
       this.#listener.onUnansweredRequest();
@@ -105,11 +112,12 @@ export class Host {
   #startOutage(): void {
     const [random, now] = [this.#random, Date.now()];
     if (now < (this.#outage?.endsAt ?? 0) || this.#outagesLeft-- <= 0) return;
-    const forMs = random.pick([random.magnitude(1000, 20_000), random.between(20_000, 110_000)]);
+    const forMs = random.pick([random.magnitude(1000, 20_000), this.#ttlMs + random.between(2000, 80_000)]);
     this.#outage = {
       blocksAt: now + random.magnitude(50, 1000),
       endsAt: now + forMs,
-      replyDelayMs: random.pick([undefined, random.between(1000, 4000)]),
+      // A grant that's this slow is extended before the caller gets it.
+      replyDelayMs: random.pick([undefined, 1000 + this.#ttlMs * random.between(0.06, 0.12)]),
       sparedLink: random.chance(0.3) ? random.whole(1, 3) : undefined,
       flushesAt: random.chance(0.7) ? now + random.magnitude(forMs, MAX_DELAY_MS) : undefined,
       delayedCount: 0,

@@ -37,6 +37,17 @@ export interface Result {
 }
 
 const ROUND_COUNT = 3;
+const CALLERS = ["brief", "lasting"];
+const INSTANCES = ["first", "second"];
+/** Faults on one hop can keep a call from reaching a bug on the other, so some hosts usually stay healthy. */
+const FAULTY_HOSTS = [
+  CALLERS,
+  CALLERS,
+  ["first"],
+  INSTANCES,
+  [...CALLERS, "first"],
+  [...CALLERS, ...INSTANCES],
+];
 const MAX_ROUND_MS = 3_600_000;
 const HEALTHY_LINK: Link = { send: (_, handle) => handle(new AbortController().signal) };
 
@@ -74,13 +85,16 @@ async function runRound(
     },
   };
   const hasLateRequests = () => Date.now() < lastArrivalAt + 2000;
-  const createHost = (label: string) => new Host(randomFor(`${label} host`), faultListener);
+  const faultyHosts = route.usesService ? random.pick(FAULTY_HOSTS) : CALLERS;
+  const outageCount = random.whole(1, 2);
+  const createHost = (label: string) =>
+    new Host(randomFor(`${label} host`), faultListener, faultyHosts.includes(label) ? outageCount : 0, ttlMs);
   // If the last node misses the vote, the lease has a bare majority.
   const lastNodeDownMs = route.nodeCount > 0 ? random.pick([0, random.between(2000, 8000)]) : 0;
   const addressesFor = (host: Host) =>
     databases.connect((i) => host.createLink(i, i === route.nodeCount ? lastNodeDownMs : 0));
   const instances = route.usesService
-    ? ["a", "b"].map((id) => createService(addressesFor(createHost(id))))
+    ? INSTANCES.map((id) => createService(addressesFor(createHost(id))))
     : [];
 
   async function runCaller(label: "brief" | "lasting", waitMs: number): Promise<void> {
@@ -112,7 +126,7 @@ async function runRound(
     await databases.nodes[0]?.command("FLUSHALL");
   }
 
-  if (random.chance(0.6)) await rival.take(1000);
+  if (random.chance(0.75)) await rival.take(1000);
   const tasks = [
     runCaller("lasting", random.pick([10_000, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY])),
     ...(random.chance(0.5) ? [runCaller("brief", random.pick([0, 3000]))] : []),
