@@ -24,9 +24,22 @@ describe.each([
 
   afterAll(() => {
     if (HOLDFAST_LATE_SEEDS) process.stderr.write(`${route.title}: ${JSON.stringify(totals)}\n`);
-    // Faults can make every call of a single seed fail.
+    // One seed can have no grants or no late requests, so a filtered run may be too small to judge.
     if (totals.seeds < 5) return;
     expect(totals.grants).toBeGreaterThan(totals.seeds / 2);
     expect(totals.lateRequests).toBeGreaterThan(totals.seeds);
   });
+});
+
+// Each seed finds a second holder in prerelease 17. If you change the simulation, search that release for new ones.
+it.each([
+  { seed: 14, fault: "an extend request arrives after a later grant" },
+  { seed: 52, fault: "an extend request arrives after a later grant" },
+  { seed: 8, fault: "an extend request goes unanswered after a node loses its data" },
+  { seed: 9, fault: "a failed request's withdrawals arrive late" },
+  { seed: 19, fault: "a failed request's withdrawals arrive late" },
+])("P1 has one holder if $fault (seed $seed)", { timeout: 240_000 }, async ({ seed }) => {
+  const { violations, grantCount } = await simulate({ usesService: true, nodeCount: 3 }, seed);
+  expect(violations).toEqual([]);
+  expect(grantCount).toBeGreaterThan(0);
 });
