@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createLocks, type Locks } from "../../packages/sdk/core/index.ts";
 import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
+import { DOWN } from "../core/quorum/support/virtual-quorum.ts";
 import { clientOf, dropRequest, healthyLink, useVirtualService } from "./virtual-service.ts";
 
 const { startInstance, connect, singleNode } = useVirtualService();
@@ -32,6 +33,26 @@ describe.each(Object.entries(ROUTES))("a lease that loses its majority on %s", (
     expect(await keepsVote("a")).toBe(false);
   });
 
+  it("has freed its last vote by the time release() resolves", async () => {
+    const lease = await (await createHolder()).acquire("a");
+    await loseMajority("a");
+    await expect(lease.extend()).rejects.toMatchObject(LOST);
+    await lease.release();
+    expect((await singleNode(0).inspect("a")).holders).toEqual([]);
+  });
+
+  it.each([{ names: ["a"] }, { names: ["a", "b"] }])(
+    "P1 keeps its last vote for another call with the same attempt ID on $names",
+    async ({ names }) => {
+      const lease = await (await createHolder()).acquireAll(names, { attemptId: "order-42" });
+      await loseMajority("a");
+      await expect(lease.extend()).rejects.toMatchObject(LOST);
+      expect(await keepsVote("a")).toBe(true);
+      await lease.release();
+      expect(await keepsVote("a")).toBe(false);
+    },
+  );
+
   it("keeps its other locks until it's released", async () => {
     const lease = await (await createHolder()).acquireAll(["a", "b"]);
     await loseMajority("b");
@@ -55,6 +76,14 @@ describe.each(Object.entries(ROUTES))("a lease that loses its majority on %s", (
       expect(await keepsVote("a")).toBe(false);
     },
   );
+});
+
+it("P1 keeps a lock's votes if an extension can't tell whether it's lost too", async () => {
+  const lease = await connect({ 2: DOWN }).locks.acquireAll(["a", "b"]);
+  await singleNode(1).forceRelease("a");
+  for (const node of [0, 1]) await singleNode(node).forceRelease("b");
+  await expect(lease.extend()).rejects.toMatchObject(LOST);
+  expect(await keepsVote("a")).toBe(true);
 });
 
 it("doesn't revive a lost lease when a late vote arrives", async () => {

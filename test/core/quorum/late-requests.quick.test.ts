@@ -1,9 +1,11 @@
 import { expect, it } from "vitest";
+import { UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
+import { storeConnection } from "../../../packages/sdk/core/commands/index.ts";
 import { createLocks, HoldfastError, quorumStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { sleep } from "../fail-open/outage-and-outcome-helpers.ts";
 import { DOWN, useVirtualQuorum } from "./support/virtual-quorum.ts";
 
-const { connect, singleNode } = useVirtualQuorum();
+const { connect, nodes: databases, singleNode } = useVirtualQuorum();
 const noResponse = () => new HoldfastError("unavailable", "no response");
 
 /** A quorum whose first grant is slow, and whose first extension reaches only one node. */
@@ -70,3 +72,72 @@ it("P1 keeps a waiter's lease despite late cancel requests if a wrapper forwards
   for (const deliver of lateCancels) await deliver();
   expect(await connect({ 0: DOWN }).locks.tryAcquire("a")).toBeNull();
 });
+
+it("P1 keeps an unrenewed lease if its first request's withdrawals arrive two minutes late", async () => {
+  const ttlMs = 300_000;
+  const lateWithdrawals: (() => Promise<unknown>)[] = [];
+  const faultyNodes = connect().stores.map(
+    (node): Store => ({
+      async run(script, keys, args) {
+        if (script.name === "vote") await node.run(script, keys, args);
+        else lateWithdrawals.push(() => node.run(script, keys, args));
+        throw noResponse();
+      },
+    }),
+  );
+  const acquire = (nodes: Store[]) =>
+    storeConnection(quorumStore(nodes, { maxTtlMs: ttlMs }), "holdfast").commands.acquireAll(
+      ["a"],
+      { attempt: "same-attempt", owner: "same-owner" },
+      { ...UNQUEUED_TERMS, ttlMs },
+      {},
+    );
+  await expect(acquire(faultyNodes)).rejects.toMatchObject({ code: "unavailable" });
+  expect(await acquire(connect().stores)).toMatchObject({ status: "granted" });
+  // A legacy service's withdrawal only checks this marker.
+  expect(await databases[0]?.command("ZRANGE", "holdfast:{a}:gone", "0", "-1")).toEqual([
+    expect.stringMatching(/^\+same-owner/),
+  ]);
+
+  await sleep(120_000);
+  expect(lateWithdrawals).toHaveLength(3);
+  for (const deliver of lateWithdrawals) await deliver();
+  expect(await connect().locks.tryAcquire("a")).toBeNull();
+});
+
+it("doesn't poll again with a caller's own attempt ID if its grant expired on the way", async () => {
+  const { store } = connect();
+  let acquireCount = 0;
+  const run: Store["run"] = async (script, ...args) => {
+    const reply = await store.run(script, ...args);
+    if (script.name === "acquire" && acquireCount++ === 0) await sleep(3000);
+    return reply;
+  };
+  const acquiring = createLocks({ store: { ...store, run } }).acquire("a", {
+    attemptId: "order-42",
+    ttlMs: 2000,
+  });
+  await expect(acquiring).rejects.toMatchObject({ code: "attempt-ended" });
+  expect(acquireCount).toBe(1);
+});
+
+it.each([{ names: ["a"] }, { names: ["a", "b"] }])(
+  "cancels a leftover vote for $names if a wrapper forwards only run",
+  async ({ names }) => {
+    await connect({ 2: DOWN }).locks.acquire("a");
+    const nodes = connect().stores.map(
+      (node): Store => ({
+        async run(script, keys, args, options) {
+          if (args.includes("try")) throw noResponse();
+          return node.run(script, keys, args, options);
+        },
+      }),
+    );
+    const locks = createLocks({ store: { run: quorumStore(nodes).run } });
+    for (const waitMs of [0, 1000]) {
+      await expect(locks.acquireAll(names, { waitMs })).rejects.toMatchObject({ code: "timeout" });
+      await sleep(100);
+      for (const name of names) expect((await singleNode(2).inspect(name)).holders).toEqual([]);
+    }
+  },
+);

@@ -118,9 +118,8 @@ export function decodeAcquire(reply: Reply): AcquireReply {
       owner: decodeString(field3),
       serverNow: decodeInteger(field4),
     };
-  if (status !== "held" && status !== "full" && status !== "queued") throw malformedReplyError();
   return {
-    status,
+    ...(status === "full" || status === "queued" ? { status } : decodeHeldStatus(status)),
     freeInMs: decodeInteger(field1),
     heldForMs: decodeInteger(field2),
     place: decodeInteger(field3),
@@ -139,14 +138,21 @@ export function decodeAcquireAll(reply: Reply, lockCount: number): AcquireAllRep
       serverNow: decodeInteger(field3),
       fences: remainingFields.map(decodeFence),
     };
-  if (status !== "held" || remainingFields.length !== 1) throw malformedReplyError();
+  if (remainingFields.length !== 1) throw malformedReplyError();
   return {
-    status,
+    ...decodeHeldStatus(status),
     blocked: decodeInteger(field1) - 1,
     freeInMs: decodeInteger(field2),
     heldForMs: decodeInteger(field3),
     serverNow: decodeInteger(remainingFields[0]),
   };
+}
+
+/** Only a quorum's emulated scripts reply "unsettled". */
+function decodeHeldStatus(status: unknown): { readonly status: "held"; readonly unsettled?: true } {
+  if (status === "unsettled") return { status: "held", unsettled: true };
+  if (status !== "held") throw malformedReplyError();
+  return { status };
 }
 
 export function decodeConvert(reply: Reply): ConvertReply {

@@ -58,7 +58,9 @@ export async function sendExtensions(
   return extensions.map(({ lease }) => {
     const { names } = lease.terms;
     const lockReplies = replies.splice(0, names.length);
-    lease.lostNames = names.filter((_, i) => lockReplies[i]?.remainingMs === 0);
+    lease.lostNames = names.filter(
+      (name, i) => lockReplies[i]?.remainingMs === 0 || lease.lostNames.includes(name),
+    );
     const reply = combineExtendReplies(lockReplies);
     const modeCheckFailure = modeCheckErrors?.has(lease) && {
       remainingMs: -1,

@@ -9,6 +9,8 @@ export interface LeaseInfo {
   readonly weight: number;
   readonly mode: LeaseMode;
   readonly claim: Claim;
+  /** Whether the caller chose the attempt ID. Another call with that ID gets the same lease. */
+  readonly hasCustomAttemptId?: boolean;
   /** One per lock name. */
   readonly fences: readonly number[];
   readonly metadata: Json | undefined;

@@ -50,8 +50,10 @@ export class LeaseState {
   unansweredConversion: LeaseMode | undefined;
   /** Set while a release is in flight but hasn't ended the lease locally. */
   isReleasing = false;
-  /** The locks that the latest extension found were no longer held. */
+  /** The locks that an extension found were no longer held. */
   lostNames: readonly string[] = [];
+  /** Set by `releaseLostVotes`. */
+  lostVotesRelease: Promise<void> | undefined;
   /** A background write that must settle before the release. */
   lastWrite: Promise<void> | undefined;
   /** Replaces the release request, so the same request can also do other work. */
