@@ -1,7 +1,7 @@
 import { expect } from "vitest";
 import { createRandom } from "../../packages/dev/testing/seeded-random.ts";
 import type { Lease, Locks } from "../../packages/sdk/core/index.ts";
-import { isDataRejection, type PackageVersion } from "./mixed-versions.ts";
+import { isKnownRejection, type PackageVersion } from "./mixed-versions.ts";
 
 /** Enough capacity for all clients as readers, or one writer. */
 export const LOCK_CAPACITY = 6;
@@ -13,7 +13,6 @@ export interface AcquireStrategy {
 }
 
 export interface ContentionOptions {
-  /** Sorted, with the current version last. */
   readonly versions: readonly PackageVersion[];
   readonly name: string;
   readonly strategies: readonly AcquireStrategy[];
@@ -25,7 +24,7 @@ const [CLIENTS_PER_VERSION, ROUNDS_PER_CLIENT] = [3, 5];
 
 /**
  * Has clients from multiple versions repeatedly acquire the same lock. They must never exceed its capacity, and each
- * fencing token must be greater than all tokens known when it was requested. Older versions may reject the stored data.
+ * fencing token must be greater than all tokens known when it was requested. Prerelease 1 may reject the lock record.
  *
  * @returns The number of leases each version acquired.
  */
@@ -44,7 +43,7 @@ export async function runContention({
       const { weight, acquire } = random.pick(strategies);
       const previousMaxFence = maxFence;
       const lease = await acquire(locks, name).catch((error) => {
-        if (version === versions.at(-1) || !isDataRejection(error)) throw error;
+        if (!isKnownRejection(version, error)) throw error;
         return null;
       });
       if (!lease) continue;

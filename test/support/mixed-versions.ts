@@ -57,11 +57,6 @@ export interface VersionPair {
   readonly first: PackageVersion;
   readonly second: PackageVersion;
   /**
-   * Runs `fn`, in which the second version uses the first version's data. The current version must read all of a
-   * release's data. A release may reject the current version's data with a clear error, but must never misread it.
-   */
-  allowingRejection(fn: () => Promise<void>): Promise<void>;
-  /**
    * Whether the second version may wait despite free capacity. A release may wait for the current version's permits or
    * read locks to end.
    */
@@ -71,25 +66,12 @@ export interface VersionPair {
 /** Pairs each release with the current version in both upgrade and rollback order. */
 export const versionPairs: readonly (readonly [title: string, VersionPair])[] = releases.flatMap((release) =>
   [
-    {
-      first: release,
-      second: currentVersion,
-      allowingRejection: (fn: () => Promise<void>) => fn(),
-      mayWait: false,
-    },
-    { first: currentVersion, second: release, allowingRejection: ignoreRejectedData, mayWait: true },
+    { first: release, second: currentVersion, mayWait: false },
+    { first: currentVersion, second: release, mayWait: true },
   ].map(
     (versionPair) => [`${versionPair.first.name}, then ${versionPair.second.name}`, versionPair] as const,
   ),
 );
-
-async function ignoreRejectedData(fn: () => Promise<void>): Promise<void> {
-  try {
-    await fn();
-  } catch (error) {
-    if (!isDataRejection(error)) throw error;
-  }
-}
 
 /** Runs the tests for each upgrade and rollback pair. */
 export function forEachVersionPair(
@@ -116,10 +98,12 @@ export function forEachRelease(
   });
 }
 
-/** Whether a version rejected stored data as unrecognized, which is allowed for a newer version's data. */
-export function isDataRejection(error: unknown): boolean {
-  const { code } = error as { readonly code?: unknown };
-  return code === "kind-mismatch" || code === "refused";
+/**
+ * Prerelease 1's scripts fail on the extra fields that the current version can add to a lock record, so tests of
+ * contention allow that error. No other release may reject the current version's data.
+ */
+export function isKnownRejection({ name }: PackageVersion, error: unknown): boolean {
+  return name === "prerelease 1" && (error as { readonly code?: unknown }).code === "refused";
 }
 
 export function createStoreForVersion({ core }: PackageVersion, fixture: Fixture): core.Store {

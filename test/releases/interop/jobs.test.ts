@@ -6,152 +6,136 @@ import {
   createStoreForVersion,
   forEachRelease,
   forEachVersionPair,
-  isDataRejection,
+  isKnownRejection,
   type PackageVersion,
 } from "../../support/mixed-versions.ts";
 
 const OPTIONS = { throwOnFailure: false, attempts: 2, occurrence: "2026-01-01T02:00:00.000Z" };
 
-forEachVersionPair(
-  "a job recorded by another Holdfast version",
-  (f, { first, second, allowingRejection }) => {
-    const cronOf = (version: PackageVersion) =>
-      version.cron.createCron({ store: createStoreForVersion(version, f) });
+forEachVersionPair("a job recorded by another Holdfast version", (f, { first, second }) => {
+  const cronOf = (version: PackageVersion) =>
+    version.cron.createCron({ store: createStoreForVersion(version, f) });
 
-    it("doesn't run again if it already succeeded", async () => {
+  it("doesn't run again if it already succeeded", async () => {
+    const job = f.name();
+    const [before, after] = [cronOf(first), cronOf(second)];
+    const ran = await before.run({ ...OPTIONS, job, metadata: { by: "a" } }, () => ({ sent: 3 }));
+    expect(ran).toMatchObject({ outcome: "ran", recorded: true });
+    const again = vi.fn();
+    expect(await after.run({ ...OPTIONS, job }, again)).toMatchObject({
+      outcome: "skipped",
+      why: "succeeded",
+      result: { sent: 3 },
+      attempt: 1,
+    });
+    expect(await after.look(job, OPTIONS.occurrence)).toMatchObject({ state: "succeeded", attempt: 1 });
+    const runs = await after.history(job);
+    expect(runs.at(-1)).toMatchObject({ state: "succeeded", attempt: 1, metadata: { by: "a" } });
+    expect(again).not.toHaveBeenCalled();
+  });
+
+  it("counts failed attempts from both versions toward the attempt limit", async () => {
+    const job = f.name();
+    const [before, after] = [cronOf(first), cronOf(second)];
+    const failing = () => Promise.reject(new Error("no network"));
+    const failed = await before.run({ ...OPTIONS, job }, failing);
+    expect(failed).toMatchObject({ outcome: "failed", attempt: 1, attemptsLeft: 1 });
+    expect(await after.run({ ...OPTIONS, job }, failing)).toMatchObject({
+      outcome: "gave-up",
+      attempts: 2,
+    });
+    const never = vi.fn();
+    expect(await before.run({ ...OPTIONS, job }, never)).toMatchObject({
+      outcome: "gave-up",
+      attempts: 2,
+      error: "Error: no network",
+    });
+    expect(never).not.toHaveBeenCalled();
+  });
+
+  it("doesn't start again while the other version is running it", async () => {
+    const job = f.name();
+    const [before, after] = [cronOf(first), cronOf(second)];
+    const [began, end] = [gate(), gate()];
+    const running = before.run({ ...OPTIONS, job }, async () => {
+      began.open();
+      await end.opened;
+    });
+    await began.opened;
+    const never = vi.fn();
+    expect(await after.run({ ...OPTIONS, job }, never)).toMatchObject({ why: "running" });
+    const other = { ...OPTIONS, occurrence: "2026-01-02T02:00:00.000Z", job };
+    expect(await after.run(other, never)).toMatchObject({ why: "overlap" });
+    expect(never).not.toHaveBeenCalled();
+    end.open();
+    expect(await running).toMatchObject({ outcome: "ran", recorded: true });
+  });
+
+  // The first release treated these as different names.
+  if (second.name === "current")
+    it("doesn't run again after succeeding with a trailing space in its name and a non-UTC occurrence time", async () => {
       const job = f.name();
       const [before, after] = [cronOf(first), cronOf(second)];
-      const ran = await before.run({ ...OPTIONS, job, metadata: { by: "a" } }, () => ({ sent: 3 }));
-      expect(ran).toMatchObject({ outcome: "ran", recorded: true });
+      const spelled = { ...OPTIONS, job: `${job} `, occurrence: "2026-01-01T03:00:00+0100" };
+      await before.run(spelled, () => ({ sent: 3 }));
       const again = vi.fn();
-      await allowingRejection(async () => {
-        expect(await after.run({ ...OPTIONS, job }, again)).toMatchObject({
-          outcome: "skipped",
-          why: "succeeded",
-          result: { sent: 3 },
-          attempt: 1,
-        });
-        expect(await after.look(job, OPTIONS.occurrence)).toMatchObject({ state: "succeeded", attempt: 1 });
-        const runs = await after.history(job);
-        expect(runs.at(-1)).toMatchObject({ state: "succeeded", attempt: 1, metadata: { by: "a" } });
+      expect(await after.run(spelled, again)).toMatchObject({
+        outcome: "skipped",
+        why: "succeeded",
+        result: { sent: 3 },
       });
       expect(again).not.toHaveBeenCalled();
+      expect(await after.look(spelled.job, spelled.occurrence)).toMatchObject({ state: "succeeded" });
+      // The history also has the skipped delivery, if the record's format can hold it.
+      const runs = (await after.history(spelled.job)).filter(({ state }) => state !== "skipped");
+      expect(runs).toMatchObject([{ state: "succeeded" }]);
     });
 
-    it("counts failed attempts from both versions toward the attempt limit", async () => {
-      const job = f.name();
-      const [before, after] = [cronOf(first), cronOf(second)];
-      const failing = () => Promise.reject(new Error("no network"));
-      const failed = await before.run({ ...OPTIONS, job }, failing);
-      expect(failed).toMatchObject({ outcome: "failed", attempt: 1, attemptsLeft: 1 });
-      await allowingRejection(async () => {
-        expect(await after.run({ ...OPTIONS, job }, failing)).toMatchObject({
-          outcome: "gave-up",
-          attempts: 2,
-        });
-        const never = vi.fn();
-        expect(await before.run({ ...OPTIONS, job }, never)).toMatchObject({
-          outcome: "gave-up",
-          attempts: 2,
-          error: "Error: no network",
-        });
-        expect(never).not.toHaveBeenCalled();
-      });
+  if (second.name === "current")
+    it("reports missed occurrences to onMissed, including one whose start was canceled after lost replies", async () => {
+      const options = { job: f.name(), schedule: "0 * * * *", timeZone: "UTC" };
+      const hour = (n: number) => `2026-01-01T0${n}:00:00.000Z`;
+      await cronOf(first).run({ ...options, occurrence: hour(0) }, () => {});
+      const onMissed = vi.fn();
+      const work: Promise<unknown>[] = [];
+      const { cron, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
+      network.fail({ action: "drop-reply", times: Number.POSITIVE_INFINITY, when: isBeginRequest });
+      await expect(cron.run({ ...options, occurrence: hour(2), ttlMs: 1000 }, () => {})).rejects.toThrow();
+      await Promise.all(work);
+      network.clear();
+      await cron.run({ ...options, occurrence: hour(3), onMissed }, () => {});
+      await Promise.all(work);
+      expect(onMissed.mock.calls).toMatchObject([[[{ occurrence: hour(1) }, { occurrence: hour(2) }]]]);
     });
 
-    it("doesn't start again while the other version is running it", async () => {
-      const job = f.name();
-      const [before, after] = [cronOf(first), cronOf(second)];
-      const [began, end] = [gate(), gate()];
-      const running = before.run({ ...OPTIONS, job }, async () => {
-        began.open();
-        await end.opened;
-      });
-      await began.opened;
-      const never = vi.fn();
-      await allowingRejection(async () => {
-        expect(await after.run({ ...OPTIONS, job }, never)).toMatchObject({ why: "running" });
-        const other = { ...OPTIONS, occurrence: "2026-01-02T02:00:00.000Z", job };
-        expect(await after.run(other, never)).toMatchObject({ why: "overlap" });
-      });
-      expect(never).not.toHaveBeenCalled();
-      end.open();
-      expect(await running).toMatchObject({ outcome: "ran", recorded: true });
+  it("appears in the job list with its schedule and latest state", async () => {
+    const job = f.name();
+    const [before, after] = [cronOf(first), cronOf(second)];
+    const schedule = "0 2 * * *";
+    await before.run({ ...OPTIONS, job, schedule }, () => {});
+    const { jobs } = await allJobs(after, job);
+    expect(jobs).toMatchObject([{ job, schedule, latest: { state: "succeeded" } }]);
+  });
+});
+
+forEachVersionPair("a `once` key recorded by another Holdfast version", (f, { first, second }) => {
+  it("returns the stored result for the same fingerprint and rejects a different fingerprint", async () => {
+    const key = f.name();
+    const onceOf = (version: PackageVersion) =>
+      version.cron.createOnce({ store: createStoreForVersion(version, f) });
+    const [before, after] = [onceOf(first), onceOf(second)];
+    await before(key, () => ({ id: "ch_1" }), { fingerprint: "a" });
+    const again = vi.fn();
+    expect(await after(key, again, { fingerprint: "a" })).toEqual({
+      outcome: "remembered",
+      result: { id: "ch_1" },
     });
-
-    // The first release treated these as different names.
-    if (second.name === "current")
-      it("doesn't run again after succeeding with a trailing space in its name and a non-UTC occurrence time", async () => {
-        const job = f.name();
-        const [before, after] = [cronOf(first), cronOf(second)];
-        const spelled = { ...OPTIONS, job: `${job} `, occurrence: "2026-01-01T03:00:00+0100" };
-        await before.run(spelled, () => ({ sent: 3 }));
-        const again = vi.fn();
-        expect(await after.run(spelled, again)).toMatchObject({
-          outcome: "skipped",
-          why: "succeeded",
-          result: { sent: 3 },
-        });
-        expect(again).not.toHaveBeenCalled();
-        expect(await after.look(spelled.job, spelled.occurrence)).toMatchObject({ state: "succeeded" });
-        // The history also has the skipped delivery, if the record's format can hold it.
-        const runs = (await after.history(spelled.job)).filter(({ state }) => state !== "skipped");
-        expect(runs).toMatchObject([{ state: "succeeded" }]);
-      });
-
-    if (second.name === "current")
-      it("reports missed occurrences to onMissed, including one whose start was canceled after lost replies", async () => {
-        const options = { job: f.name(), schedule: "0 * * * *", timeZone: "UTC" };
-        const hour = (n: number) => `2026-01-01T0${n}:00:00.000Z`;
-        await cronOf(first).run({ ...options, occurrence: hour(0) }, () => {});
-        const onMissed = vi.fn();
-        const work: Promise<unknown>[] = [];
-        const { cron, network } = cronClient(f, { waitUntil: (one) => void work.push(one) });
-        network.fail({ action: "drop-reply", times: Number.POSITIVE_INFINITY, when: isBeginRequest });
-        await expect(cron.run({ ...options, occurrence: hour(2), ttlMs: 1000 }, () => {})).rejects.toThrow();
-        await Promise.all(work);
-        network.clear();
-        await cron.run({ ...options, occurrence: hour(3), onMissed }, () => {});
-        await Promise.all(work);
-        expect(onMissed.mock.calls).toMatchObject([[[{ occurrence: hour(1) }, { occurrence: hour(2) }]]]);
-      });
-
-    it("appears in the job list with its schedule and latest state", async () => {
-      const job = f.name();
-      const [before, after] = [cronOf(first), cronOf(second)];
-      const schedule = "0 2 * * *";
-      await before.run({ ...OPTIONS, job, schedule }, () => {});
-      await allowingRejection(async () => {
-        const { jobs } = await allJobs(after, job);
-        expect(jobs).toMatchObject([{ job, schedule, latest: { state: "succeeded" } }]);
-      });
+    await expect(after(key, again, { fingerprint: "b" })).rejects.toMatchObject({
+      code: "kind-mismatch",
     });
-  },
-);
-
-forEachVersionPair(
-  "a `once` key recorded by another Holdfast version",
-  (f, { first, second, allowingRejection }) => {
-    it("returns the stored result for the same fingerprint and rejects a different fingerprint", async () => {
-      const key = f.name();
-      const onceOf = (version: PackageVersion) =>
-        version.cron.createOnce({ store: createStoreForVersion(version, f) });
-      const [before, after] = [onceOf(first), onceOf(second)];
-      await before(key, () => ({ id: "ch_1" }), { fingerprint: "a" });
-      const again = vi.fn();
-      await allowingRejection(async () => {
-        expect(await after(key, again, { fingerprint: "a" })).toEqual({
-          outcome: "remembered",
-          result: { id: "ch_1" },
-        });
-        await expect(after(key, again, { fingerprint: "b" })).rejects.toMatchObject({
-          code: "kind-mismatch",
-        });
-      });
-      expect(again).not.toHaveBeenCalled();
-    });
-  },
-);
+    expect(again).not.toHaveBeenCalled();
+  });
+});
 
 forEachRelease("concurrent deliveries to a released version and the current one", (f, versions) => {
   it("each job occurrence and each `once` key runs exactly once", async () => {
@@ -170,11 +154,9 @@ forEachRelease("concurrent deliveries to a released version and the current one"
           cron.run({ job, occurrence, overlap: "allow", whenRunning: "wait" }, count(occurrence)),
           once(`${job}:${occurrence}`, count(`once ${occurrence}`), { waitMs: 30_000 }),
         ]);
-        // The first release rejects a lock record that a later version has written, for example while waiting.
-        const allowRefusal = (error: unknown) => expect(isDataRejection(error), String(error)).toBe(true);
-        return version.name === "prerelease 1"
-          ? deliveries.map((one) => one.catch(allowRefusal))
-          : deliveries;
+        const allowRejection = (error: unknown) =>
+          expect(isKnownRejection(version, error), String(error)).toBe(true);
+        return deliveries.map((one) => one.catch(allowRejection));
       }),
     );
     expect([...runs.values()]).toEqual(Array(2 * occurrences.length).fill(1));
@@ -183,7 +165,7 @@ forEachRelease("concurrent deliveries to a released version and the current one"
 
 forEachVersionPair(
   "retrying a request whose Idempotency-Key was recorded by another Holdfast version",
-  (f, { first, second, allowingRejection }) => {
+  (f, { first, second }) => {
     it("replays the stored response without running the handler again", async () => {
       const pay = vi.fn(() => ({ id: "ch_1" }));
       const send = (version: PackageVersion, body: string) => {
@@ -196,12 +178,10 @@ forEachVersionPair(
       };
       const key = f.name();
       expect((await send(first, "420")).status).toBe(201);
-      await allowingRejection(async () => {
-        const again = await send(second, "420");
-        expect([again.status, await again.json()]).toEqual([201, { id: "ch_1" }]);
-        expect(again.headers.get("idempotent-replayed")).toBe("true");
-        expect((await send(second, "421")).status).toBe(422);
-      });
+      const again = await send(second, "420");
+      expect([again.status, await again.json()]).toEqual([201, { id: "ch_1" }]);
+      expect(again.headers.get("idempotent-replayed")).toBe("true");
+      expect((await send(second, "421")).status).toBe(422);
       expect(pay).toHaveBeenCalledOnce();
     });
   },

@@ -14,108 +14,95 @@ import {
   forEachVersionPair,
 } from "../../support/mixed-versions.ts";
 
-forEachVersionPair(
-  "a mutex shared between two Holdfast versions",
-  (f, { first, second, allowingRejection }) => {
-    // On a busy machine, a client may claim its grant late.
-    const WAIT = { waitMs: 50_000, claimMs: 5000 };
+forEachVersionPair("a mutex shared between two Holdfast versions", (f, { first, second }) => {
+  // On a busy machine, a client may claim its grant late.
+  const WAIT = { waitMs: 50_000, claimMs: 5000 };
 
-    it("one version can inspect, adopt, extend, and release the other's lease", async () => {
+  it("one version can inspect, adopt, extend, and release the other's lease", async () => {
+    const name = f.name();
+    const [before, after] = [createLocksForVersion(first, f), createLocksForVersion(second, f)];
+    const lease = await before.acquire(name, { ttlMs: 60_000, metadata: { job: "a b" } });
+    expect(await after.tryAcquire(name)).toBeNull();
+    const { held, holders, lastFence } = await after.inspect(name);
+    expect({ held, lastFence }).toEqual({ held: true, lastFence: lease.fence });
+    expect(holders).toMatchObject([{ fence: lease.fence, weight: 1, metadata: { job: "a b" } }]);
+
+    const adopted = after.adopt(JSON.parse(JSON.stringify(lease)));
+    expect(await adopted.extend(70_000)).toBeGreaterThan(60_000);
+    expect(await adopted.release()).toBe("released");
+    const next = await after.acquire(name);
+    expect(next.fence).toBeGreaterThan(lease.fence);
+    await next.release();
+    expect(["released", "lost"]).toContain(await lease.release());
+  });
+
+  it("waiters from both versions get the lock in queue order, with increasing fencing tokens", async () => {
+    const name = f.name();
+    const [before, after] = [createLocksForVersion(first, f), createLocksForVersion(second, f)];
+    const lease = await before.acquire(name, { ttlMs: 60_000 });
+    const order: [string, number][] = [];
+    const wait = async (locks: Locks, who: string) => {
+      const { fence, release } = await locks.acquire(name, WAIT).then((lease) => ({
+        fence: lease.fence,
+        release: () => lease.release(),
+      }));
+      order.push([who, fence]);
+      await release();
+    };
+    const waits = [wait(before, "first")];
+    await untilWaiting(f, name, 1);
+    const waiting = wait(after, "second");
+    waits.push(waiting);
+    await Promise.race([waiting, untilWaiting(f, name, 2)]);
+    waits.push(wait(before, "last"));
+    await untilWaiting(f, name, 3);
+    expect(await after.adopt(JSON.parse(JSON.stringify(lease))).release()).toBe("released");
+    await Promise.all(waits);
+    expect(order.map(([who]) => who)).toEqual(["first", "second", "last"]);
+    await lease.release();
+    await Promise.allSettled(waits);
+    const fences = [lease.fence, ...order.map(([, fence]) => fence)];
+    expect(fences).toEqual([...new Set(fences)].sort((a, b) => a - b));
+  }, 60_000);
+
+  it("reusing the other version's attemptId returns the same lease, or rejects once it's released", async () => {
+    const name = f.name();
+    const [before, after] = [createLocksForVersion(first, f), createLocksForVersion(second, f)];
+    const attemptId = "delivery:42";
+    const lease = await before.acquire(name, { attemptId });
+    const repeated = await after.acquire(name, { attemptId });
+    expect([repeated.fence, repeated.owner]).toEqual([lease.fence, lease.owner]);
+    expect(await lease.release()).toBe("released");
+    await expect(after.acquire(name, { attemptId })).rejects.toMatchObject({ code: "attempt-ended" });
+  });
+
+  // The first release only looks for cancellations where it stores its own.
+  if (second.name !== "prerelease 1")
+    it("acquire rejects an attemptId that the other version canceled", async () => {
       const name = f.name();
       const [before, after] = [createLocksForVersion(first, f), createLocksForVersion(second, f)];
-      const lease = await before.acquire(name, { ttlMs: 60_000, metadata: { job: "a b" } });
-      await allowingRejection(async () => {
-        expect(await after.tryAcquire(name)).toBeNull();
-        const { held, holders, lastFence } = await after.inspect(name);
-        expect({ held, lastFence }).toEqual({ held: true, lastFence: lease.fence });
-        expect(holders).toMatchObject([{ fence: lease.fence, weight: 1, metadata: { job: "a b" } }]);
-
-        const adopted = after.adopt(JSON.parse(JSON.stringify(lease)));
-        expect(await adopted.extend(70_000)).toBeGreaterThan(60_000);
-        expect(await adopted.release()).toBe("released");
-        const next = await after.acquire(name);
-        expect(next.fence).toBeGreaterThan(lease.fence);
-        await next.release();
-      });
-      expect(["released", "lost"]).toContain(await lease.release());
-    });
-
-    it("waiters from both versions get the lock in queue order, with increasing fencing tokens", async () => {
-      const name = f.name();
-      const [before, after] = [createLocksForVersion(first, f), createLocksForVersion(second, f)];
-      const lease = await before.acquire(name, { ttlMs: 60_000 });
-      const order: [string, number][] = [];
-      const wait = async (locks: Locks, who: string) => {
-        const { fence, release } = await locks.acquire(name, WAIT).then((lease) => ({
-          fence: lease.fence,
-          release: () => lease.release(),
-        }));
-        order.push([who, fence]);
-        await release();
-      };
-      const waits = [wait(before, "first")];
+      const attemptId = "delivery:43";
+      const lease = await before.acquire(name);
+      const leaving = new AbortController();
+      const left = before.acquire(name, { attemptId, signal: leaving.signal }).catch(() => {});
       await untilWaiting(f, name, 1);
-      await allowingRejection(async () => {
-        const waiting = wait(after, "second");
-        waits.push(waiting);
-        await Promise.race([waiting, untilWaiting(f, name, 2)]);
-        waits.push(wait(before, "last"));
-        await untilWaiting(f, name, 3);
-        expect(await after.adopt(JSON.parse(JSON.stringify(lease))).release()).toBe("released");
-        await Promise.all(waits);
-        expect(order.map(([who]) => who)).toEqual(["first", "second", "last"]);
-      });
+      leaving.abort();
+      await left;
+      await untilWaiting(f, name, 0);
       await lease.release();
-      await Promise.allSettled(waits);
-      const fences = [lease.fence, ...order.map(([, fence]) => fence)];
-      expect(fences).toEqual([...new Set(fences)].sort((a, b) => a - b));
-    }, 60_000);
-
-    it("reusing the other version's attemptId returns the same lease, or rejects once it's released", async () => {
-      const name = f.name();
-      const [before, after] = [createLocksForVersion(first, f), createLocksForVersion(second, f)];
-      const attemptId = "delivery:42";
-      const lease = await before.acquire(name, { attemptId });
-      await allowingRejection(async () => {
-        const repeated = await after.acquire(name, { attemptId });
-        expect([repeated.fence, repeated.owner]).toEqual([lease.fence, lease.owner]);
-      });
-      expect(await lease.release()).toBe("released");
-      await allowingRejection(async () => {
-        await expect(after.acquire(name, { attemptId })).rejects.toMatchObject({ code: "attempt-ended" });
-      });
+      await expect(after.acquire(name, { attemptId })).rejects.toMatchObject({ code: "attempt-ended" });
     });
 
-    // The first release only looks for cancellations where it stores its own.
-    if (second.name !== "prerelease 1")
-      it("acquire rejects an attemptId that the other version canceled", async () => {
-        const name = f.name();
-        const [before, after] = [createLocksForVersion(first, f), createLocksForVersion(second, f)];
-        const attemptId = "delivery:43";
-        const lease = await before.acquire(name);
-        const leaving = new AbortController();
-        const left = before.acquire(name, { attemptId, signal: leaving.signal }).catch(() => {});
-        await untilWaiting(f, name, 1);
-        leaving.abort();
-        await left;
-        await untilWaiting(f, name, 0);
-        await lease.release();
-        await expect(after.acquire(name, { attemptId })).rejects.toMatchObject({ code: "attempt-ended" });
-      });
-
-    it("the lock delay and last fencing token are preserved after the other version's lease expires", async () => {
-      const name = f.name();
-      const [before, after] = [createLocksForVersion(first, f), createLocksForVersion(second, f)];
-      const { fence } = await before.acquire(name, { ttlMs: 1500, lockDelayMs: 60_000 });
-      await allowingRejection(async () => {
-        await eventually(async () => (await after.inspect(name)).held, false);
-        expect(await after.tryAcquire(name)).toBeNull();
-        expect(await after.forceRelease(name)).toBe(false);
-        expect((await after.inspect(name)).lastFence).toBe(fence);
-      });
-    });
-  },
-);
+  it("the lock delay and last fencing token are preserved after the other version's lease expires", async () => {
+    const name = f.name();
+    const [before, after] = [createLocksForVersion(first, f), createLocksForVersion(second, f)];
+    const { fence } = await before.acquire(name, { ttlMs: 1500, lockDelayMs: 60_000 });
+    await eventually(async () => (await after.inspect(name)).held, false);
+    expect(await after.tryAcquire(name)).toBeNull();
+    expect(await after.forceRelease(name)).toBe(false);
+    expect((await after.inspect(name)).lastFence).toBe(fence);
+  });
+});
 
 forEachRelease("a released version and the current version competing for a lock", (f, versions) => {
   // On a busy machine, a client may claim its grant late.
@@ -159,22 +146,17 @@ forEachRelease("a released version and the current version competing for a lock"
   );
 });
 
-forEachVersionPair(
-  "a guarded key shared between two Holdfast versions",
-  (f, { first, second, allowingRejection }) => {
-    it("each version rejects a fencing token lower than one the other has used", async () => {
-      const key = f.name();
-      const before = first.core.createGuard({ store: createStoreForVersion(first, f) });
-      const after = second.core.createGuard({ store: createStoreForVersion(second, f) });
-      expect(await before.set(key, "a", { fence: 10 })).toEqual({ outcome: "written", fence: 10 });
-      await allowingRejection(async () => {
-        expect(await after.set(key, "late", { fence: 9 })).toEqual({ outcome: "stale", fence: 10 });
-        expect(await after.get(key, { fence: 11 })).toEqual({ outcome: "read", fence: 11, value: "a" });
-        expect(await before.set(key, "late", { fence: 10 })).toEqual({ outcome: "stale", fence: 11 });
-        expect(await after.delete(key, { fence: 12 })).toEqual({ outcome: "written", fence: 12 });
-        expect(await before.get(key, { fence: 11 })).toEqual({ outcome: "stale", fence: 12 });
-      });
-      expect(await before.get(key, { fence: 13 })).toMatchObject({ outcome: "read", fence: 13 });
-    });
-  },
-);
+forEachVersionPair("a guarded key shared between two Holdfast versions", (f, { first, second }) => {
+  it("each version rejects a fencing token lower than one the other has used", async () => {
+    const key = f.name();
+    const before = first.core.createGuard({ store: createStoreForVersion(first, f) });
+    const after = second.core.createGuard({ store: createStoreForVersion(second, f) });
+    expect(await before.set(key, "a", { fence: 10 })).toEqual({ outcome: "written", fence: 10 });
+    expect(await after.set(key, "late", { fence: 9 })).toEqual({ outcome: "stale", fence: 10 });
+    expect(await after.get(key, { fence: 11 })).toEqual({ outcome: "read", fence: 11, value: "a" });
+    expect(await before.set(key, "late", { fence: 10 })).toEqual({ outcome: "stale", fence: 11 });
+    expect(await after.delete(key, { fence: 12 })).toEqual({ outcome: "written", fence: 12 });
+    expect(await before.get(key, { fence: 11 })).toEqual({ outcome: "stale", fence: 12 });
+    expect(await before.get(key, { fence: 13 })).toMatchObject({ outcome: "read", fence: 13 });
+  });
+});

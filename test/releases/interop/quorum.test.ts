@@ -23,7 +23,7 @@ function clientOf(
 }
 
 describeQuorum("a quorum shared between two Holdfast versions", 3, (f) => {
-  describe.each(versionPairs)("%s", (order, { first, second, allowingRejection }) => {
+  describe.each(versionPairs)("%s", (order, { first, second }) => {
     const namespace = order.replaceAll(/\W+/g, "-");
 
     it("both versions can use a quorum that one initialized, and only one holds the lock at a time", async () => {
@@ -31,20 +31,18 @@ describeQuorum("a quorum shared between two Holdfast versions", 3, (f) => {
       await first.core.foundQuorum(storesOf(first, f), { namespace, nodeTimeoutMs: 10_000 });
       const [before, after] = [clientOf(first, f, namespace), clientOf(second, f, namespace)];
       const lease = await before.locks.acquire(name, { ttlMs: 30_000, metadata: "a" });
-      await allowingRejection(async () => {
-        const health = await after.store.health(namespace);
-        expect(health.map(({ state }) => state)).toEqual(["voting", "voting", "voting"]);
-        expect(await after.locks.tryAcquire(name)).toBeNull();
-        const { holders } = await after.locks.inspect(name);
-        expect(holders).toMatchObject([{ fence: lease.fence, metadata: "a" }]);
-        const adopted = after.locks.adopt(JSON.parse(JSON.stringify(lease)));
-        expect(await adopted.extend()).toBeGreaterThan(0);
-        expect(await adopted.release()).toBe("released");
-        const next = await after.locks.acquire(name);
-        expect(next.fence).toBeGreaterThan(lease.fence);
-        expect(await before.locks.tryAcquire(name)).toBeNull();
-        expect(await next.release()).toBe("released");
-      });
+      const health = await after.store.health(namespace);
+      expect(health.map(({ state }) => state)).toEqual(["voting", "voting", "voting"]);
+      expect(await after.locks.tryAcquire(name)).toBeNull();
+      const { holders } = await after.locks.inspect(name);
+      expect(holders).toMatchObject([{ fence: lease.fence, metadata: "a" }]);
+      const adopted = after.locks.adopt(JSON.parse(JSON.stringify(lease)));
+      expect(await adopted.extend()).toBeGreaterThan(0);
+      expect(await adopted.release()).toBe("released");
+      const next = await after.locks.acquire(name);
+      expect(next.fence).toBeGreaterThan(lease.fence);
+      expect(await before.locks.tryAcquire(name)).toBeNull();
+      expect(await next.release()).toBe("released");
       await lease.release();
     });
 
@@ -57,19 +55,17 @@ describeQuorum("a quorum shared between two Holdfast versions", 3, (f) => {
       await lease.release();
       await f.nodes[0]?.restart();
       expect(await before.store.health(namespace)).toMatchObject([{ state: "barred" }, {}, {}]);
-      await allowingRejection(async () => {
-        expect(await after.store.health(namespace)).toMatchObject([
-          { state: "barred" },
-          { state: "voting" },
-          { state: "voting" },
-        ]);
-        await vi.waitFor(async () => {
-          const next = await after.locks.acquire(name, { ttlMs: maxTtlMs });
-          expect(next.fence).toBeGreaterThan(lease.fence);
-          await next.release();
-          expect(await before.store.health(namespace)).toMatchObject([{ state: "voting" }, {}, {}]);
-        }, patient);
-      });
+      expect(await after.store.health(namespace)).toMatchObject([
+        { state: "barred" },
+        { state: "voting" },
+        { state: "voting" },
+      ]);
+      await vi.waitFor(async () => {
+        const next = await after.locks.acquire(name, { ttlMs: maxTtlMs });
+        expect(next.fence).toBeGreaterThan(lease.fence);
+        await next.release();
+        expect(await before.store.health(namespace)).toMatchObject([{ state: "voting" }, {}, {}]);
+      }, patient);
     }, 60_000);
   });
 
