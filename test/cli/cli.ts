@@ -46,6 +46,8 @@ export function setupCli(gateway?: () => Gateway) {
     const child = spawn(file, commandArgs, {
       env: {
         PATH: process.env.PATH ?? "",
+        // Compiling the bundle takes a quarter of the time of a short command.
+        NODE_COMPILE_CACHE: join(folder, "compiled"),
         ...(gateway && { UPSTASH_REDIS_REST_URL: gateway().url, UPSTASH_REDIS_REST_TOKEN: TOKEN }),
         ...env,
       },

@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from "vitest";
+import { beforeEach, describe, expect, it, vi } from "vitest";
 import { restStore } from "../../../../packages/sdk/core/index.ts";
 import { storeCommands } from "../../../../packages/sdk/cron/index.ts";
 import { onRealEngine, TOKEN } from "../../../support/fixture.ts";
@@ -61,6 +61,11 @@ onRealEngine(
     const { newJob, newKey } = taskFactories(f);
     const commandsOf = ({ core, cron }: PackageVersion) =>
       cron.storeCommands(core.restStore({ url: f.gateway.url, token: TOKEN, retry: { retries: 0 } }));
+
+    // Each check scans the whole database with KEYS, so leftovers would make every test slower than the last.
+    beforeEach(async () => {
+      await f.gateway.command("FLUSHALL");
+    });
 
     for (const release of releases)
       for (const [stopped, later] of [
