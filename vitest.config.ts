@@ -9,6 +9,7 @@ import {
   type ViteUserConfig,
 } from "vitest/config";
 import { ENTRIES, PACKAGES } from "./scripts/package/entries.ts";
+import { NIGHTLY_TAG } from "./test/support/all-tests.ts";
 import { filePatterns } from "./test/support/group-patterns.ts";
 import { GROUPS } from "./test/support/groups.mjs";
 import { SlowFilesFirstSequencer } from "./test/support/slow-files-first-sequencer.ts";
@@ -30,6 +31,7 @@ const shared = {
     "test/support/fast-check-seed.ts",
     "test/support/isolate-test-attempts-hook.ts",
   ],
+  tags: [NIGHTLY_TAG],
   // These timeouts only catch hangs. Tests shouldn't fail for being slow.
   hookTimeout: 120_000,
   testTimeout: 60_000,

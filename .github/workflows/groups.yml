@@ -7,8 +7,8 @@ on:
         description: Don't retry failed real-time tests.
         type: boolean
         default: false
-      all-installs:
-        description: Install from Git with every package manager, not only npm.
+      all-tests:
+        description: Also run the tests that a merge doesn't wait for.
         type: boolean
         default: false
       property-seed:
@@ -56,5 +56,5 @@ jobs:
         env:
           GROUP: ${{ matrix.group }}
           HOLDFAST_NO_SECOND_TRY: ${{ inputs.no-second-try || '' }}
-          HOLDFAST_ALL_INSTALLS: ${{ inputs.all-installs || '' }}
+          HOLDFAST_ALL_TESTS: ${{ inputs.all-tests || '' }}
           HOLDFAST_PROPERTY_SEED: ${{ inputs.property-seed }}

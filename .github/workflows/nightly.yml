@@ -1,5 +1,5 @@
 # Runs checks that are too slow for a merge or must not block one: all mutants, new seeds, real-time tests without
-# retries, Git installs with every package manager, and the audit of bundled libraries.
+# retries, the tests behind HOLDFAST_ALL_TESTS, and the audit of bundled libraries.
 # A failing test prints the seed that reproduces it.
 name: nightly
 on:
@@ -13,7 +13,7 @@ jobs:
     uses: ./.github/workflows/groups.yml
     with:
       no-second-try: true
-      all-installs: true
+      all-tests: true
       property-seed: ${{ github.run_number }}
   audit:
     runs-on: ubuntu-24.04

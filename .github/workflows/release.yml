@@ -11,7 +11,7 @@ jobs:
   groups:
     uses: ./.github/workflows/groups.yml
     with:
-      all-installs: true
+      all-tests: true
   publish:
     needs: groups
     permissions:

@@ -1,10 +1,15 @@
 import { afterAll, expect, it, vi } from "vitest";
 import { survey } from "../../packages/sdk/core/commands/index.ts";
 import * as core from "../../packages/sdk/core/index.ts";
+import { RELEASE_COMMITS } from "../releases/commits.ts";
+import { importFromRelease, isCommitInClone } from "../support/build-releases.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { releases } from "../support/mixed-versions.ts";
 
-const [first] = releases;
+const FIRST_COMMIT = RELEASE_COMMITS["prerelease 1"];
+const first: typeof core | undefined = isCommitInClone(FIRST_COMMIT)
+  ? await importFromRelease(FIRST_COMMIT, "core")
+  : undefined;
+if (!first) console.warn("NOT RUN: a test against the first release, because this copy has no Git history.");
 
 /**
  * An app can load two copies of the package by using two versions or mixing `import` and `require`. Each copy has its
@@ -15,7 +20,7 @@ const copies = {
     vi.resetModules();
     return import("../../packages/sdk/core/index.ts");
   },
-  ...(first && { "the first release": async (): Promise<typeof core> => first.core }),
+  ...(first && { "the first release": async () => first }),
 };
 
 onEveryEngine("an app with two copies of the package", (f) => {

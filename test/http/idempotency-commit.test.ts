@@ -1,11 +1,11 @@
 import { Hono } from "hono";
 import { expect, it, vi } from "vitest";
 import { sleep, systemClock } from "../../packages/sdk/core/clock.ts";
+import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency } from "../../packages/sdk/http/hono/index.ts";
 import { type IdempotentOptions, idempotent, idempotentRun } from "../../packages/sdk/http/index.ts";
 import { gate } from "../support/event-order.ts";
-import { onEveryEngine } from "../support/fixture.ts";
-import { createStoreForVersion, currentVersion } from "../support/mixed-versions.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { headersForAnn } from "./payment-app.ts";
 
 // Tests `commit()` and nested wrappers with fetch handlers. See adapters/idempotency-commit.test.ts for other
@@ -34,7 +34,7 @@ function callerOf(route: Route) {
 
 onEveryEngine("idempotent() with commit() and nested wrappers", (fixture) => {
   const wrap = (handler: Route, options: Options = {}): Route =>
-    idempotent(handler, { store: createStoreForVersion(currentVersion, fixture), ...options });
+    idempotent(handler, { store: restStore({ url: fixture.gateway.url, token: TOKEN }), ...options });
   const byUser: Options = { scope: (request) => request.headers.get("user") };
 
   /** A handler whose first run hangs past the key's expiration. */
@@ -158,7 +158,7 @@ onEveryEngine("idempotent() with commit() and nested wrappers", (fixture) => {
   it("Hono's idempotency() doesn't replay a response that came from another wrapped route", async () => {
     const receipt = wrap(async () => new Response("receipt"), byUser);
     const app = new Hono().use(
-      idempotency({ store: createStoreForVersion(currentVersion, fixture), scope: () => "everybody" }),
+      idempotency({ store: restStore({ url: fixture.gateway.url, token: TOKEN }), scope: () => "everybody" }),
       async (c) => receipt(new Request("http://app/receipt", { method: "POST", headers: c.req.raw.headers })),
     );
     const send = callerOf(async (request) => app.fetch(request));

@@ -1,13 +1,13 @@
 import { expect, it, vi } from "vitest";
+import { restStore } from "../../packages/sdk/core/index.ts";
 import { type IdempotentOptions, idempotent } from "../../packages/sdk/http/index.ts";
 import { createOnce, type Once } from "../../packages/sdk/once/index.ts";
 import { gate } from "../support/event-order.ts";
-import { onEveryEngine } from "../support/fixture.ts";
-import { createStoreForVersion, currentVersion } from "../support/mixed-versions.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { headersForAnn, summarizeError } from "./payment-app.ts";
 
 onEveryEngine("idempotent() when a changed request reuses a key", (fixture) => {
-  const newOnce = () => createOnce({ store: createStoreForVersion(currentVersion, fixture) });
+  const newOnce = () => createOnce({ store: restStore({ url: fixture.gateway.url, token: TOKEN }) });
 
   /** A route that confirms any code except "wrong". All requests use the same key. */
   function route(answerWrong: () => Response) {

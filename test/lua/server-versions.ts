@@ -4,12 +4,13 @@ import { delimiter } from "node:path";
 import { fileURLToPath } from "node:url";
 import { findCondaInstaller, installFromConda } from "../../scripts/installers/redis-from-conda.ts";
 import { serverInstallDir } from "../../scripts/installers/redis-server.ts";
+import { nightlyNotice, RUNS_ALL_TESTS } from "../support/all-tests.ts";
 
-// `npm test -- versions servers` runs the Lua script tests on other server versions, from the oldest supported to the
-// newest. The servers are installed from conda-forge into node_modules/.servers.
+// `npm test -- versions servers` runs the Lua script tests on other server versions: the oldest supported, and with
+// HOLDFAST_ALL_TESTS, the newest. The servers are installed from conda-forge into node_modules/.servers.
 
-const SERVERS = {
-  "Redis 6.2": "redis-server=6.2.6",
+const OLDEST_SERVER = { "Redis 6.2": "redis-server=6.2.6" };
+const NEWER_SERVERS = {
   "Redis 8.8": "redis-server=8.8.0",
   // Valkey also installs a link named redis-server.
   "Valkey 9.1": "valkey-server=9.1.0",
@@ -42,7 +43,9 @@ if (findCondaInstaller() === undefined) {
   );
   process.exit(isRequired ? 1 : SKIPPED_EXIT_CODE);
 }
-const installedServers = Object.entries(SERVERS).map(([name, server]) => ({
+if (!RUNS_ALL_TESTS) console.warn(nightlyNotice(`tests on ${Object.keys(NEWER_SERVERS).join(" and ")}`));
+const servers = { ...OLDEST_SERVER, ...(RUNS_ALL_TESTS && NEWER_SERVERS) };
+const installedServers = Object.entries(servers).map(([name, server]) => ({
   name,
   folder: installFromConda(server, serverInstallDir()),
 }));

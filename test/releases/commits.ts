@@ -22,6 +22,22 @@ export const RELEASE_COMMITS = {
 export type ReleaseName = keyof typeof RELEASE_COMMITS;
 
 /**
+ * The releases that introduced a stored format. Every merge tests these and the last release. The `nightly` and
+ * `release` workflows also test the others.
+ */
+export const RELEASES_WITH_NEW_FORMATS: readonly ReleaseName[] = [
+  "prerelease 1",
+  "prerelease 2",
+  "prerelease 3",
+  "prerelease 4",
+  "prerelease 5",
+  "prerelease 6",
+  "prerelease 7",
+  "prerelease 9",
+  "prerelease 16",
+];
+
+/**
  * The commit whose tests the last-release check runs: the last release, or the end of a later series that only reworded
  * messages or test titles, or renamed internals. See docs/maintainers/testing.md before you move it.
  */

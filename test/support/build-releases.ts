@@ -12,10 +12,9 @@ import {
 } from "node:fs";
 import { stripTypeScriptTypes } from "node:module";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import { rolldown } from "rolldown";
 import { entriesIn, workspaceExports } from "../../scripts/package/entries.ts";
-import { RELEASE_COMMITS, type ReleaseName } from "../releases/commits.ts";
 
 // Rebuilds released versions from Git on demand, to test that their apps and data keep working.
 
@@ -33,15 +32,6 @@ const IMPORT_PATHS_BY_MODULE: Readonly<Record<string, readonly string[]>> = {
   hono: ["@holdfast/hono", "@holdfast/hono/middleware", "holdfast/hono", "holdfast/hono/middleware"],
 };
 
-/** The testable releases. Empty in a clone without history. */
-export const RELEASES: readonly { name: ReleaseName; commit: string }[] = Object.entries(RELEASE_COMMITS)
-  .map(([name, commit]) => ({ name: name as ReleaseName, commit }))
-  .filter(({ commit }) => isCommitInClone(commit));
-if (RELEASES.length < Object.keys(RELEASE_COMMITS).length)
-  console.error(
-    "NOT RUN: tests against released versions, because this clone has no history. Run `git fetch --unshallow`.",
-  );
-
 export function isCommitInClone(commit: string): boolean {
   try {
     execFileSync("git", ["cat-file", "-e", `${commit}^{commit}`], { cwd: ROOT, stdio: "ignore" });
@@ -55,6 +45,8 @@ export function isCommitInClone(commit: string): boolean {
 export function extractReleaseSources(commit: string): string {
   const folder = join(SOURCES_CACHE_DIR, commit);
   if (existsSync(folder)) return folder;
+  if (!isCommitInClone(commit))
+    throw new Error(`commit ${commit} is not in this clone. Run \`git fetch --unshallow\`.`);
   mkdirSync(SOURCES_CACHE_DIR, { recursive: true });
   const tempFolder = mkdtempSync(join(SOURCES_CACHE_DIR, "."));
   const archive = execFileSync("git", ["archive", commit], { cwd: ROOT, maxBuffer: 1 << 30 });
@@ -125,6 +117,11 @@ export async function releaseFolder(commit: string): Promise<string> {
   const tempFolder = mkdtempSync(join(BUILD_CACHE_DIR, "."));
   await bundleRelease(await releaseImportPaths(commit), tempFolder);
   return moveIntoPlace(tempFolder, folder);
+}
+
+/** Imports one of a release's modules, such as `core`. Its exports are untyped because they differ between releases. */
+export async function importFromRelease(commit: string, moduleName: string) {
+  return import(pathToFileURL(join(await releaseFolder(commit), `${moduleName}.js`)).href);
 }
 
 function moveIntoPlace(tempFolder: string, folder: string): string {

@@ -1,5 +1,3 @@
-import { join } from "node:path";
-import { pathToFileURL } from "node:url";
 import { describe } from "vitest";
 import * as clientCron from "../../packages/sdk/client/cron/index.ts";
 import * as client from "../../packages/sdk/client/index.ts";
@@ -9,7 +7,8 @@ import * as cron from "../../packages/sdk/cron/index.ts";
 import * as middleware from "../../packages/sdk/http/hono/index.ts";
 import * as hono from "../../packages/service/server/index.ts";
 import type { ReleaseName } from "../releases/commits.ts";
-import { RELEASES, releaseFolder } from "./build-releases.ts";
+import { RELEASES } from "../releases/tested-releases.ts";
+import { importFromRelease } from "./build-releases.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "./fixture.ts";
 
 /** One version's packages, as an app imports them. */
@@ -41,16 +40,22 @@ function withoutKeyLocking(releasedCore: PackageVersion["core"]): PackageVersion
   return { ...releasedCore, restStore };
 }
 
+/** Importing this file builds each of these releases, so quick tests must not import it. */
 export const releases: readonly PackageVersion[] = await Promise.all(
   RELEASES.map(async ({ name, commit }) => {
-    const folder = await releaseFolder(commit);
-    const importModule = (moduleName: string) => import(pathToFileURL(join(folder, `${moduleName}.js`)).href);
     const [core, cron, client, hono] = await Promise.all(
-      ["core", "cron", "client", "hono"].map(importModule),
+      ["core", "cron", "client", "hono"].map((moduleName) => importFromRelease(commit, moduleName)),
     );
     return { name, core: name === "prerelease 2" ? withoutKeyLocking(core) : core, cron, client, hono };
   }),
 );
+
+/** Finds the release that a test depends on. Throws if this run doesn't include it, so the test can't go missing. */
+export function releaseNamed(name: ReleaseName): PackageVersion {
+  const release = releases.find((one) => one.name === name);
+  if (!release) throw new Error(`A test needs ${name}. Add it to RELEASES_WITH_NEW_FORMATS in commits.ts.`);
+  return release;
+}
 
 /** Two versions on one database, where `first` wrote before `second` started. */
 export interface VersionPair {

@@ -6,6 +6,7 @@ import {
   type TestModuleState,
   type TestSpecification,
 } from "vitest/node";
+import { NIGHTLY_TAG, nightlyNotice } from "./all-tests.ts";
 import { PROPERTY_SEED } from "./property-seed.ts";
 
 /** How many progress lines a run prints when the output isn't a terminal. A terminal shows live totals instead. */
@@ -29,6 +30,11 @@ export default class QuietReporter extends DefaultReporter {
 
   override onTestModuleEnd(file: TestModule): void {
     super.onTestModuleEnd(file);
+    const nightlyTests = [...file.children.allTests("skipped")].filter(({ tags }) =>
+      tags.includes(NIGHTLY_TAG.name),
+    );
+    if (NIGHTLY_TAG.skip && nightlyTests.length > 0)
+      this.log(nightlyNotice(`nightly tests in ${file.relativeModuleId} (${nightlyTests.length})`));
     this.#finishedFiles += 1;
     if (!this.isTTY && this.#finishedFiles % Math.ceil(this.#totalFiles / PROGRESS_LINES) === 0)
       this.log(` ${this.#finishedFiles} of ${this.#totalFiles} files finished`);

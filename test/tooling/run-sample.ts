@@ -10,7 +10,7 @@ export function runSample(title: string, ...flags: string[]): { status: number |
   const args = [vitest, "run", "-c", config, "-t", title, ...flags];
   const { status, stdout, stderr } = spawnSync(process.execPath, args, {
     encoding: "utf8",
-    env: { PATH: process.env.PATH, NO_COLOR: "1" },
+    env: { PATH: process.env.PATH, NO_COLOR: "1", HOLDFAST_ALL_TESTS: process.env.HOLDFAST_ALL_TESTS },
   });
   return { status, output: stdout + stderr };
 }

@@ -59,31 +59,49 @@ async function countOnServer(client: Client): Promise<LockCounts> {
   };
 }
 
-describe("a single run of each benchmark scenario", () => {
-  let network: Network;
-  beforeAll(async () => {
-    network = await startNetwork(engine);
-  });
-  afterAll(() => network[Symbol.asyncDispose]());
+let network: Network;
+beforeAll(async () => {
+  network = await startNetwork(engine);
+});
+afterAll(() => network[Symbol.asyncDispose]());
 
-  async function rowsOf(scenario: (bench: Bench) => Promise<void>): Promise<Row[]> {
-    const measurements = createMeasurements();
-    await scenario({ network, measurements, runs: 1, progress: () => {} });
-    const rows = measurements.rows();
-    for (const row of rows)
-      expect(row).toEqual({
-        scenario: expect.any(String),
-        rttMs: expect.any(Number),
-        peer: expect.any(String),
-        metric: expect.any(String),
-        unit: expect.any(String),
-        median: row.median === null ? null : expect.any(Number),
-        min: row.min === null ? null : expect.any(Number),
-        max: row.max === null ? null : expect.any(Number),
-        runs: 1,
-      });
-    return rows;
+async function rowsOf(scenario: (bench: Bench) => Promise<void>): Promise<Row[]> {
+  const measurements = createMeasurements();
+  await scenario({ network, measurements, runs: 1, progress: () => {} });
+  const rows = measurements.rows();
+  for (const row of rows)
+    expect(row).toEqual({
+      scenario: expect.any(String),
+      rttMs: expect.any(Number),
+      peer: expect.any(String),
+      metric: expect.any(String),
+      unit: expect.any(String),
+      median: row.median === null ? null : expect.any(Number),
+      min: row.min === null ? null : expect.any(Number),
+      max: row.max === null ? null : expect.any(Number),
+      runs: 1,
+    });
+  return rows;
+}
+
+// This limit applies to the package, not the benchmark, so every merge checks it.
+it("measures memory use under 64 MB for 20 unread response bodies, on Node and in workerd", {
+  timeout: 180_000,
+}, async () => {
+  const rows = await rowsOf((bench) =>
+    streamMemory(bench, [
+      { wrapper: "lockedResponse", chunkBytes: 32, reader: "unread" },
+      { wrapper: "lockRoute", chunkBytes: 65_536, reader: "unread" },
+    ]),
+  );
+  expect(rows).toHaveLength(4);
+  for (const { median, peer, metric } of rows) {
+    expect(median, `${peer}, ${metric}`).toBeGreaterThan(30);
+    expect(median, `${peer}, ${metric}`).toBeLessThan(64);
   }
+});
+
+describe("a single run of each benchmark scenario", { tags: "nightly" }, () => {
   const value = (rows: readonly Row[], metric: string, peer = holdfast.name) =>
     rows.find((row) => row.metric === metric && row.peer === peer)?.median;
 
@@ -137,7 +155,7 @@ describe("a single run of each benchmark scenario", () => {
     },
   );
 
-  it.runIf(tcp)(
+  it.skipIf(!tcp)(
     "compares Redis CPU time for an uncontended lock with the Redis in Action baseline lock",
     async () => {
       const rows = await rowsOf((bench) => serverCpu(bench, 3));
@@ -187,22 +205,6 @@ describe("a single run of each benchmark scenario", () => {
     await expect
       .poll(async () => (await network.call("meter")).requests, { timeout: 10_000 })
       .toBeGreaterThanOrEqual(8);
-  });
-
-  it("measures memory use under 64 MB for 20 unread response bodies, on Node and in workerd", {
-    timeout: 180_000,
-  }, async () => {
-    const rows = await rowsOf((bench) =>
-      streamMemory(bench, [
-        { wrapper: "lockedResponse", chunkBytes: 32, reader: "unread" },
-        { wrapper: "lockRoute", chunkBytes: 65_536, reader: "unread" },
-      ]),
-    );
-    expect(rows).toHaveLength(4);
-    for (const { median, peer, metric } of rows) {
-      expect(median, `${peer}, ${metric}`).toBeGreaterThan(30);
-      expect(median, `${peer}, ${metric}`).toBeLessThan(64);
-    }
   });
 
   it("measures bundle sizes", async () => {

@@ -1,3 +1,5 @@
+/** @module-tag nightly */
+
 import { expect, it } from "vitest";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { descendants } from "../../test/support/list-processes.ts";

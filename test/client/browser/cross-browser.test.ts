@@ -55,7 +55,7 @@ async function takeOneOfEach(tab: TestTab): Promise<() => Promise<void>> {
 for (const { name: browserName, isInstalled, start } of BROWSERS)
   describe.skipIf(!isInstalled && !process.env.CI)(
     `the client in ${browserName}`,
-    { timeout: 180_000 },
+    { timeout: 180_000, tags: browserName === "Chromium" ? [] : ["nightly"] },
     () => {
       let browser: TestBrowser;
       const openTabs = new Set<TestTab>();

@@ -13,36 +13,43 @@ const builtPages = () => globSync("**/*.html", { cwd: DIST_DIR });
 const PHONE = { viewport: { width: 360, height: 740 } };
 const SOON = { timeout: 20_000 };
 
-beforeAll(() => runInSite("run.ts", "build"), 600_000);
+let pendingBuild: Promise<void> | undefined;
+const buildSite = () => (pendingBuild ??= runInSite("run.ts", "build"));
 
 it("the site's code passes the type check", { timeout: 180_000 }, async () => {
   await expect(runInSite("../node_modules/typescript/bin/tsc", "-p", ".")).resolves.toBeUndefined();
 });
 
-it("every internal link and image points to an existing file and anchor", () => {
-  const dead = builtPages().flatMap((page) => {
-    const links = [...read(page).matchAll(/<(?:a|img) [^>]*?(?:href|src)="(?!\w+:)([^"]+)"/g)].map(
-      ([, link = ""]) => link,
-    );
-    return [...new Set(links)]
-      .filter((link) => {
-        const { pathname, hash } = new URL(link, `http://site${BASE_PATH}${page}`);
-        const file = resolveFile(pathname);
-        return (
-          !file ||
-          (hash && !readFileSync(file, "utf8").includes(` id="${decodeURIComponent(hash.slice(1))}"`))
-        );
-      })
-      .map((link) => `${page}: ${link}`);
-  });
-  expect(builtPages().length).toBeGreaterThan(100);
-  expect(dead).toEqual([]);
-});
+describe("the built site", { tags: "nightly" }, () => {
+  beforeAll(buildSite, 600_000);
 
-it("llms.txt links to the Markdown guides and omits maintainer pages", () => {
-  const links = [...read("llms.txt").matchAll(/\]\((\/[^)]+)\)/g)].map(([, path = ""]) => path);
-  expect(links).toContain(`${BASE_PATH}guides/locks.md`);
-  expect(links.filter((path) => !resolveFile(path) || /maintainers\/|api\/extending/.test(path))).toEqual([]);
+  it("every internal link and image points to an existing file and anchor", () => {
+    const dead = builtPages().flatMap((page) => {
+      const links = [...read(page).matchAll(/<(?:a|img) [^>]*?(?:href|src)="(?!\w+:)([^"]+)"/g)].map(
+        ([, link = ""]) => link,
+      );
+      return [...new Set(links)]
+        .filter((link) => {
+          const { pathname, hash } = new URL(link, `http://site${BASE_PATH}${page}`);
+          const file = resolveFile(pathname);
+          return (
+            !file ||
+            (hash && !readFileSync(file, "utf8").includes(` id="${decodeURIComponent(hash.slice(1))}"`))
+          );
+        })
+        .map((link) => `${page}: ${link}`);
+    });
+    expect(builtPages().length).toBeGreaterThan(100);
+    expect(dead).toEqual([]);
+  });
+
+  it("llms.txt links to the Markdown guides and omits maintainer pages", () => {
+    const links = [...read("llms.txt").matchAll(/\]\((\/[^)]+)\)/g)].map(([, path = ""]) => path);
+    expect(links).toContain(`${BASE_PATH}guides/locks.md`);
+    expect(links.filter((path) => !resolveFile(path) || /maintainers\/|api\/extending/.test(path))).toEqual(
+      [],
+    );
+  });
 });
 
 describe("npm run docs", () => {
@@ -68,7 +75,9 @@ describe("npm run docs", () => {
   });
 });
 
-describe("the docs site in Chromium", () => {
+describe("the docs site in Chromium", { tags: "nightly" }, () => {
+  beforeAll(buildSite, 600_000);
+
   let browser: Browser;
   let url: string;
   beforeAll(async () => {

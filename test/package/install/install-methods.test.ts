@@ -19,18 +19,16 @@ type InstallMethod = [name: string, command: () => [string, ...string[]]];
 
 const ON_EVERY_MERGE: InstallMethod[] = [
   ["npm from a clone", () => ["sh", "-c", fromClone()]],
-  // npm 12 requires this flag, and npm 10 ignores it.
-  ["npm from Git", () => ["npm", "install", "--allow-git=all", fromGit()]],
   ["pnpm 12 from a tarball", () => ["npx", "--yes", "pnpm@12.21.0", "add", file()]],
   [
     "Yarn 4 from a tarball",
     () => ["npx", "--yes", "@yarnpkg/cli-dist@4.18.1", "add", `holdfast@file:${file()}`],
   ],
 ];
-/**
- * Each of these repeats the build that npm's Git install tests, so only the `nightly` and `release` workflows run them.
- */
-const OTHER_GIT_INSTALLS: InstallMethod[] = [
+/** Each of these repeats the build that the install from a clone tests. */
+const GIT_INSTALLS: InstallMethod[] = [
+  // npm 12 requires this flag, and npm 10 ignores it.
+  ["npm from Git", () => ["npm", "install", "--allow-git=all", fromGit()]],
   // npm 12 needs a newer Node than the machine may have.
   [
     "npm 12 from Git",
@@ -40,9 +38,12 @@ const OTHER_GIT_INSTALLS: InstallMethod[] = [
   ["Yarn 1 from Git", () => ["npx", "--yes", "yarn@1.22.22", "add", fromGit()]],
   ["Bun from Git", () => ["npx", "--yes", "bun@1.4.5", "add", "--trust", fromGit()]],
 ];
-const METHODS = [...ON_EVERY_MERGE, ...(process.env.HOLDFAST_ALL_INSTALLS ? OTHER_GIT_INSTALLS : [])];
 
-it.each(METHODS)("the library, CLI, and lock service work when installed with %s", async (_, install) => {
+const TITLE = "the library, CLI, and lock service work when installed with %s";
+it.for(ON_EVERY_MERGE)(TITLE, installAndRun);
+it.for(GIT_INSTALLS)(TITLE, { tags: "nightly" }, installAndRun);
+
+async function installAndRun([, install]: InstallMethod): Promise<void> {
   await using project = await newProject();
   await project.write({
     "package.json": { private: true },
@@ -57,4 +58,4 @@ it.each(METHODS)("the library, CLI, and lock service work when installed with %s
   const command = ["holdfast", "lock", "x", "--", "echo", "hi"];
   expect(await project.run("npx", "--no-install", ...command)).toMatch(/^hi$/m);
   expect(await project.run("node", "serve.cjs")).toMatch(/^served 200 200 200\nended 0/m);
-});
+}

@@ -1,3 +1,5 @@
+/** @module-tag nightly */
+
 import { delimiter, join } from "node:path";
 import { afterAll, beforeAll, beforeEach, expect, it } from "vitest";
 import { avoidOccurrenceChange } from "../../support/avoid-occurrence-change.ts";

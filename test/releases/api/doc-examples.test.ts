@@ -5,8 +5,9 @@ import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Block, blocksOf } from "../../docs/markdown-code-blocks.ts";
 import { snippetFileName, useSnippetRunner } from "../../docs/snippet-runner.ts";
-import { extractReleaseSources, RELEASES } from "../../support/build-releases.ts";
+import { extractReleaseSources } from "../../support/build-releases.ts";
 import { installedPath } from "../../support/install-package.ts";
+import { RELEASES } from "../tested-releases.ts";
 import { REWORDED_MESSAGES } from "./known-changes.ts";
 import { upgradedProject } from "./upgraded-project.ts";
 
@@ -44,19 +45,21 @@ function pagesOfRelease(commit: string): Page[] {
   return pagesWithExamples(extractReleaseSources(commit), commit, patterns, ["docs/maintainers/*"]);
 }
 
-/** Each release's pages, without those whose examples are also in an earlier release or in `otherPages`. */
+/** Each release's pages, without those whose examples are also in a later release or in `otherPages`. */
 function distinctPages(normalize: (code: string) => string, otherPages: readonly Page[] = []) {
   const fingerprintOf = ({ snippets }: Page) =>
     JSON.stringify(snippets.map(({ language, code, note }) => [language, normalize(code), note]));
   const seen = new Set(otherPages.map(fingerprintOf));
-  return RELEASES.map(({ name, commit }) => ({
-    name,
-    pages: pagesOfRelease(commit).filter((page) => {
-      const isNew = !seen.has(fingerprintOf(page));
-      seen.add(fingerprintOf(page));
-      return isNew;
-    }),
-  })).filter(({ pages }) => pages.length > 0);
+  return RELEASES.toReversed()
+    .map(({ name, commit }) => ({
+      name,
+      pages: pagesOfRelease(commit).filter((page) => {
+        const isNew = !seen.has(fingerprintOf(page));
+        seen.add(fingerprintOf(page));
+        return isNew;
+      }),
+    }))
+    .filter(({ pages }) => pages.length > 0);
 }
 
 // Comments such as `@ts-expect-error` matter to the type check.
@@ -83,7 +86,7 @@ beforeAll(async () => {
 });
 afterAll(() => project[Symbol.asyncDispose]());
 
-it("the documentation examples of every release type-check against the current package", async () => {
+it("the documentation examples of each tested release type-check against the current package", async () => {
   await reader.execute(
     process.execPath,
     [join(await installedPath("typescript"), "bin/tsc")],
@@ -91,8 +94,9 @@ it("the documentation examples of every release type-check against the current p
   );
 });
 
-describe.each(releasesToRun)("$name", ({ pages }) => {
-  describe.each(pages)("$page", ({ snippets }) => {
+describe.each(releasesToRun)("$name", ({ name, pages }) => {
+  const tags = name === RELEASES.at(-1)?.name ? [] : ["nightly"];
+  describe.each(pages)("$page", { tags }, ({ snippets }) => {
     beforeAll(() => reader.startPage(project.folder));
 
     it.for(snippets)(

@@ -3,7 +3,6 @@ import { tmpdir } from "node:os";
 import { join, relative } from "node:path";
 import { createVitest, type TestModule } from "vitest/node";
 import { writeScripts } from "../../../scripts/lua/generate-script-modules.ts";
-import { isCommitInClone } from "../../support/build-releases.ts";
 import QuietReporter from "../../support/quiet-reporter.ts";
 import { BASELINE, RELEASE_COMMITS, type ReleaseName } from "../commits.ts";
 import { KNOWN_FAILURES, type KnownFailure } from "./known-failures.ts";
@@ -20,8 +19,6 @@ const MIN_FILES = 100;
 
 const [release = BASELINE, ...paths] = process.argv.slice(2);
 const commit: string = RELEASE_COMMITS[release as ReleaseName] ?? release;
-if (!isCommitInClone(commit))
-  throw new Error(`commit ${commit} is not in this clone. Run \`git fetch --unshallow\`.`);
 const isWholeCheck = commit === BASELINE && paths.length === 0;
 
 // Node won't run TypeScript inside `node_modules`, so use a temporary directory.
@@ -30,6 +27,8 @@ process.on("exit", () => rmSync(folder, { recursive: true, force: true }));
 const whyLeftOut = await checkOutTests(commit, folder);
 process.chdir(folder);
 
+// A skipped test counts as a failure here, so the release's nightly tests must run too.
+process.env.HOLDFAST_ALL_TESTS = "1";
 writeScripts();
 const vitest = await createVitest("test", {
   watch: false,

@@ -2,7 +2,12 @@ import { Hono } from "hono";
 import { expect, it, vi } from "vitest";
 import { idempotent } from "../../../packages/sdk/http/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { createStoreForVersion, currentVersion, releases } from "../../support/mixed-versions.ts";
+import {
+  createStoreForVersion,
+  currentVersion,
+  releaseNamed,
+  releases,
+} from "../../support/mixed-versions.ts";
 
 const FORM = '--edge\r\ncontent-disposition: form-data; name="amount"\r\n\r\n420\r\n--edge--\r\n';
 
@@ -29,7 +34,7 @@ onEveryEngine("idempotent() with responses stored by a released version's Hono m
     },
   );
 
-  it.each(releases.filter(({ name }) => name === "prerelease 3"))(
+  it.each([releaseNamed("prerelease 3")])(
     "returns 422 for a request that release $name rejected, if a different request has since used its key",
     async (release) => {
       const headers = { authorization: "Bearer ann", "idempotency-key": f.name() };

@@ -1,12 +1,17 @@
 import { describe, expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { createLocksForVersion, currentVersion, releases } from "../../support/mixed-versions.ts";
+import {
+  createLocksForVersion,
+  currentVersion,
+  releaseNamed,
+  releases,
+} from "../../support/mixed-versions.ts";
 
 const increment = (value: string | null) => String(Number(value) + 1);
 
 /** This release verifies writes using the lock record's list of released leases, and marks failed writes there. */
 const FIRST_WITH_WRITE_NOTES = "prerelease 5";
-const sinceNotes = releases.slice(releases.findIndex(({ name }) => name === FIRST_WITH_WRITE_NOTES));
+const sinceNotes = releases.slice(releases.indexOf(releaseNamed(FIRST_WITH_WRITE_NOTES)));
 
 onEveryEngine("locks.update shared between a released version and the current version", (f) => {
   describe.each(sinceNotes)("$name", (release) => {

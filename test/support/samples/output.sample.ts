@@ -12,3 +12,7 @@ it("a failing sample", () => {
   console.error("log from the failing sample");
   expect(1).toBe(2);
 });
+
+it("a nightly sample", { tags: "nightly" }, () => {
+  expect(1).toBe(1);
+});

@@ -36,7 +36,9 @@ it("a Durable Object lock takes two requests and costs at most a quarter of Upst
   expect(await read("maintainers/benchmarks.md")).toContain(withoutPadding(objectCountTable(rows)));
 });
 
-it("the benchmark measures lock handover time and grants per second for Redis and a Durable Object", async () => {
+it("the benchmark measures lock handover time and grants per second for Redis and a Durable Object", {
+  tags: "nightly",
+}, async () => {
   const bench = newBench();
   await measureObjectHandover(bench, 4, 3);
   await measureObjectGrants(bench, [2], 100);

@@ -1,3 +1,5 @@
+/** @module-tag nightly */
+
 import { Redis } from "ioredis";
 import { describe, expect, it } from "vitest";
 import { redisServerPath, startRedisServer } from "../../../packages/dev/testing/node/index.ts";

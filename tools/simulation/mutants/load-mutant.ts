@@ -70,15 +70,25 @@ function loadModule<Exports>(code: string): Exports {
   }
 }
 
-/** Mutated sources by absolute path. For Lua, returns the generated files. */
-function mutatedSources({ name, file, find, replace }: Mutant): Map<string, string> {
+/**
+ * Returns the text of the mutant's file with the bug in it.
+ *
+ * @throws Error if the code has changed so that `find` doesn't occur exactly once.
+ */
+export function applyMutant({ name, file, find, replace }: Mutant): string {
   const original = readFileSync(sdkPath(file), "utf8");
   const matchCount = original.split(find).length - 1;
   if (matchCount !== 1)
     throw new Error(
       `mutant ${name}: the replaced text occurs ${matchCount} times in ${file}, not once. Put the same bug into the current code.`,
     );
-  const source = original.replace(find, () => replace);
+  return original.replace(find, () => replace);
+}
+
+/** Mutated sources by absolute path. For Lua, returns the generated files. */
+function mutatedSources(mutant: Mutant): Map<string, string> {
+  const { file } = mutant;
+  const source = applyMutant(mutant);
   if (!file.endsWith(".lua")) return new Map([[sdkPath(file), source]]);
   const generated = generate((sourceFile) => (sourceFile === file ? source : readFile(sourceFile)));
   return new Map([...generated].map(([sourceFile, text]) => [sdkPath(sourceFile), text]));

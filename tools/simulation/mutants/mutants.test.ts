@@ -4,7 +4,7 @@ import type { Script } from "../../../packages/sdk/core/index.ts";
 import { FOLDERS, listScripts } from "../../../scripts/lua/source-files.ts";
 import { dispatchSeed } from "../run-seed-by-kind.ts";
 import { MUTANTS } from "./list/index.ts";
-import { ENTRIES, loadMutant, type Mutant } from "./load-mutant.ts";
+import { applyMutant, ENTRIES, loadMutant, type Mutant } from "./load-mutant.ts";
 
 const MAX_TRIES = 50;
 const GENERATED = Object.values(FOLDERS).map((folder) => `${folder}commands/scripts.generated.ts`);
@@ -21,17 +21,20 @@ describe(`the list of ${MUTANTS.length} mutants`, () => {
     expect(new Set(changes).size).toBe(MUTANTS.length);
   });
 
-  it.each(MUTANTS.map((mutant) => [mutant.name, mutant] as const))(
-    "%s can be applied to the current code and loaded",
-    async (_, mutant) => {
-      const code = await loadMutant<Record<string, unknown>>(mutant, [...ENTRIES, ...GENERATED]);
-      expect(code.createLocks).toBeTypeOf("function");
-      if (!mutant.file.endsWith(".lua")) return;
-      const scripts = Object.values(code).filter(isScript);
-      expect(scripts).toHaveLength(SCRIPT_COUNT);
-      for (const { source, digest } of scripts) expect(server.command("SCRIPT", "LOAD", source)).toBe(digest);
-    },
-  );
+  const namedMutants = MUTANTS.map((mutant) => [mutant.name, mutant] as const);
+
+  it.each(namedMutants)("%s can be applied to the current code", (_, mutant) => {
+    expect(() => applyMutant(mutant)).not.toThrow();
+  });
+
+  it.each(namedMutants)("%s can be bundled and loaded", { tags: "nightly" }, async (_, mutant) => {
+    const code = await loadMutant<Record<string, unknown>>(mutant, [...ENTRIES, ...GENERATED]);
+    expect(code.createLocks).toBeTypeOf("function");
+    if (!mutant.file.endsWith(".lua")) return;
+    const scripts = Object.values(code).filter(isScript);
+    expect(scripts).toHaveLength(SCRIPT_COUNT);
+    for (const { source, digest } of scripts) expect(server.command("SCRIPT", "LOAD", source)).toBe(digest);
+  });
 
   it("loadMutant rejects if the text to replace doesn't occur exactly once in the source", async () => {
     const [mutant] = MUTANTS as [Mutant];
@@ -42,7 +45,7 @@ describe(`the list of ${MUTANTS.length} mutants`, () => {
 });
 
 // Testing every mutant takes minutes: `npm run simulate -- --mutants`.
-describe("simulating a sample of mutants", () => {
+describe("simulating a sample of mutants", { tags: "nightly" }, () => {
   it.each<readonly [string, string]>([
     ["release-of-any-holder", "agreement"],
     ["fence-kept-on-hand-over", "fences"],

@@ -6,7 +6,7 @@ import { runHappyPath, startOneEditor } from "./app-driver.ts";
 // `npm test -- apps` tries to install Firefox. In CI, a missing browser is a failure.
 it.skipIf(firefoxPath() === null && !process.env.CI)(
   "the example editor in Firefox lets two users queue for a document, hand over the lock, and take it over",
-  { timeout: 240_000 },
+  { tags: "nightly", timeout: 240_000 },
   async () => {
     await using stack = new AsyncDisposableStack();
     const app = stack.adopt(await startOneEditor(), (app) => app.stop());
