@@ -60,3 +60,17 @@ jobs:
       - run: HOLDFAST_PROPERTY_SEED=$((100000 + GITHUB_RUN_NUMBER * 1000)) npm test -- simulation test/service/simulation
         env:
           HOLDFAST_SERVICE_SEEDS: 40
+  simulate-late-requests:
+    name: new late-request seeds
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@v6
+        with:
+          node-version: 20
+      - run: HOLDFAST_PROPERTY_SEED=$((100000 + GITHUB_RUN_NUMBER * 1000)) npm test -- test/service/simulation/late-requests
+        env:
+          HOLDFAST_LATE_SEEDS: 100
