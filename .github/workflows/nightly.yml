@@ -33,6 +33,7 @@ jobs:
           - { name: all mutants, options: --mutants }
           - { name: new lock seeds, options: --seeds 1000, new-seeds: true }
           - { name: new quorum seeds, options: --seeds 200 --primitive quorum, new-seeds: true }
+          - { name: new late quorum seeds, options: --seeds 200 --primitive late-quorum, new-seeds: true }
           - { name: new job seeds, options: --seeds 200 --primitive cron, new-seeds: true }
           - { name: new once seeds, options: --seeds 200 --primitive once, new-seeds: true }
     steps:
@@ -57,7 +58,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 20
-      - run: HOLDFAST_PROPERTY_SEED=$((100000 + GITHUB_RUN_NUMBER * 1000)) npm test -- simulation test/service/simulation
+      - run: HOLDFAST_PROPERTY_SEED=$((100000 + GITHUB_RUN_NUMBER * 1000)) npm test -- simulation test/service/simulation/faults
         env:
           HOLDFAST_SERVICE_SEEDS: 40
   simulate-late-requests:
