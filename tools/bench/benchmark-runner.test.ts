@@ -1,5 +1,6 @@
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { redisServerPath } from "../../packages/dev/testing/node/index.ts";
+import { RUNS_ALL_TESTS } from "../../test/support/all-tests.ts";
 import { withResults } from "../support/markdown.ts";
 import { type Bench, createMeasurements, quantile, type Row } from "./benchmark-runner.ts";
 import { holdfast, holdfastPolling } from "./peers/lock-library-interface.ts";
@@ -155,7 +156,7 @@ describe("a single run of each benchmark scenario", { tags: "nightly" }, () => {
     },
   );
 
-  it.skipIf(!tcp)(
+  it.skipIf(!RUNS_ALL_TESTS || !tcp)(
     "compares Redis CPU time for an uncontended lock with the Redis in Action baseline lock",
     async () => {
       const rows = await rowsOf((bench) => serverCpu(bench, 3));

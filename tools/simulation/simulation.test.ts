@@ -10,7 +10,7 @@ import { SCENARIO_NAMES } from "./scenarios.ts";
 describe("a seeded simulation", () => {
   it.each(["mutex", "quorum", "cron", "once"] as const)(
     "produces an identical run for the same seed: %s",
-    { timeout: 60_000 },
+    { tags: "nightly", timeout: 60_000 },
     async (primitive) => {
       const run = (seed: number) => dispatchSeed(REAL_CODE, { seed, primitive });
       const first = await run(3);

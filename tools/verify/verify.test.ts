@@ -1,3 +1,5 @@
+/** @module-tag nightly */
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
@@ -64,7 +66,6 @@ it("npm run verify passes the doctor checks and contract tests within its comman
 });
 
 it("npm run verify skips only the subscription tests, and says why, if the server has no event streams", {
-  tags: "nightly",
   timeout: 180_000,
 }, async () => {
   await using srh = await startMockRestServer();
@@ -77,7 +78,6 @@ it("npm run verify skips only the subscription tests, and says why, if the serve
 });
 
 it("npm run verify skips one test, and says why, if PUBLISH doesn't count subscribers", {
-  tags: "nightly",
   timeout: 180_000,
 }, async () => {
   await using proxy = await serve(async (incoming, outgoing) => {
@@ -108,7 +108,6 @@ it("npm run verify exits with code 1 and cleans up without exceeding --max-comma
 });
 
 it("npm run verify runs the contract tests, but exits with code 1, if a doctor check fails", {
-  tags: "nightly",
   timeout: 180_000,
 }, async () => {
   await gateway.command("CONFIG", "SET", "maxmemory", "1gb");
@@ -120,7 +119,6 @@ it("npm run verify runs the contract tests, but exits with code 1, if a doctor c
 });
 
 it("npm run verify passes if doctor's only error is that its hand-over check timed out", {
-  tags: "nightly",
   timeout: 180_000,
 }, async () => {
   gateway.faults.inject({
@@ -133,9 +131,7 @@ it("npm run verify passes if doctor's only error is that its hand-over check tim
   expect([code, output]).toEqual([0, expect.stringContaining("hand-over check timed out, but")]);
 });
 
-it("npm run verify continues after failed tests, and stops only once the token is rejected", {
-  tags: "nightly",
-}, async () => {
+it("npm run verify continues after failed tests, and stops only once the token is rejected", async () => {
   const reject = (text: string, status: number, error: string) =>
     gateway.faults.inject({
       action: "status",
@@ -155,9 +151,7 @@ it("npm run verify continues after failed tests, and stops only once the token i
   expect(output).not.toContain(TOKEN);
 });
 
-it("npm run verify skips the remaining tests if the database becomes unreachable", {
-  tags: "nightly",
-}, async () => {
+it("npm run verify skips the remaining tests if the database becomes unreachable", async () => {
   const { ended } = verify();
   // This script is sent without a lease, so its test doesn't keep retrying until one expires.
   let isDown = false;

@@ -1,3 +1,5 @@
+/** @module-tag nightly */
+
 import { format } from "node:util";
 import { afterEach, describe, expect, it, onTestFailed, vi } from "vitest";
 import { DAY_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";

@@ -7,6 +7,7 @@ import { expect, it, vi } from "vitest";
 import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
 import { realRedis, startRedisServer } from "../../../packages/dev/testing/node/index.ts";
 import { startPayments } from "../../platforms/start-example-apps.ts";
+import { RUNS_ALL_TESTS } from "../../support/all-tests.ts";
 import { usePackage } from "./consumer-projects.ts";
 
 // Follows "Run the example apps" in an empty folder. test/platforms runs the apps whose tools take long to install.
@@ -16,7 +17,7 @@ const page = readFileSync("docs/start/platforms/README.md", "utf8");
 const commands = [...page.matchAll(/`([^`\n]+)`/g)].map(([, code = ""]) => code);
 const command = (start: string) => commands.find((code) => code.startsWith(start)) ?? "false";
 
-it.skipIf(realRedis() === null)(
+it.skipIf(!RUNS_ALL_TESTS || realRedis() === null)(
   "the Node example apps pay an invoice once when started as documented",
   async () => {
     await using project = await newProject();

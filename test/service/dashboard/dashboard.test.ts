@@ -1,3 +1,5 @@
+/** @module-tag nightly */
+
 // The tests share one browser, one Worker and one engine. Screenshots are in screenshots/.
 import "./cases/sign-in-and-permissions.ts";
 import "./cases/live-updates.ts";
