@@ -86,7 +86,7 @@ onEveryEngine("the cron guides' samples", (f) => {
             start: (body) => void setTimeout(() => body.error(new Error("Broken.")), 1000),
           }),
         );
-        return readsBody ? new Response(await response.blob(), response) : response;
+        return readsBody ? new Response(response.body && (await response.blob()), response) : response;
       });
       const route = { GET: wrap(handler) };
       for (const _ of [1, 2]) await fire(route, 0, 2).catch(() => {});

@@ -141,23 +141,26 @@ onEveryEngine("the guides' code samples", (f) => {
     }
   });
 
-  it.each(["token.ts", "rotating-token.ts", "cookie-token.ts"])(
-    "%s refreshes again a minute after a refresh hangs",
-    async (recipe) => {
-      vi.stubEnv("HOLDFAST_NAMESPACE", f.name());
-      const { accessToken, refreshSession } = await load(recipe);
-      await f.gateway.command("SET", "crm:refresh-token", "1");
-      // Hashing takes real time, which virtual time doesn't wait for.
-      const digest = vi.spyOn(crypto.subtle, "digest").mockResolvedValue(new ArrayBuffer(32));
-      onTestFinished(() => digest.mockRestore());
-      const refresh = accessToken ?? refreshSession.bind(undefined, "cookie");
-      refresh(() => new Promise(() => {})).catch(() => {});
-      await sleep(60_000);
-      const exchange = vi.fn(async () => ({ access_token: "access", expires_in: 3600 }));
-      await refresh(exchange);
-      expect(exchange).toHaveBeenCalledOnce();
-    },
-  );
+  it.each([
+    ["token.ts", 60_000],
+    ["rotating-token.ts", 600_000],
+    ["cookie-token.ts", 600_000],
+  ])("%s refreshes again %i ms after a refresh hangs, and no sooner", async (recipe, maxHoldMs) => {
+    vi.stubEnv("HOLDFAST_NAMESPACE", f.name());
+    const { accessToken, refreshSession } = await load(recipe);
+    await f.gateway.command("SET", "crm:refresh-token", "1");
+    // Hashing takes real time, which virtual time doesn't wait for.
+    const digest = vi.spyOn(crypto.subtle, "digest").mockResolvedValue(new ArrayBuffer(32));
+    onTestFinished(() => digest.mockRestore());
+    const refresh = accessToken ?? refreshSession.bind(undefined, "cookie");
+    refresh(() => new Promise(() => {})).catch(() => {});
+    const exchange = vi.fn(async () => ({ access_token: "access", expires_in: 3600 }));
+    await sleep(maxHoldMs - 15_000);
+    await expect(refresh(exchange)).rejects.toMatchObject({ code: "timeout" });
+    await sleep(5000);
+    await refresh(exchange);
+    expect(exchange).toHaveBeenCalledOnce();
+  });
 
   it("each device's session is refreshed separately, and a request with the old cookie gets the new cookie", async () => {
     const processes = [await load("cookie-token.ts"), await load("cookie-token.ts")];

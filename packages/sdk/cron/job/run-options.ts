@@ -29,7 +29,7 @@ export interface CronRunOptions extends CommonOptions {
   readonly timeZone?: string;
   /**
    * How to parse `schedule`, since services number weekdays from either 0 or 1. Default: `cron`, or `aws` for
-   * EventBridge-only expressions (`cron(0 12 * * ? *)`). Ambiguous expressions are rejected.
+   * EventBridge-only expressions (`cron(0 12 * * ? *)`). `0 2 ? * 1` needs a dialect.
    */
   readonly dialect?: ScheduleDialect;
   /**
