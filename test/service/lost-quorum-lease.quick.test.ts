@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { createLocks, type Locks } from "../../packages/sdk/core/index.ts";
+import { createLocks, HoldfastError, type Locks, type Store } from "../../packages/sdk/core/index.ts";
 import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
 import { DOWN } from "../core/quorum/support/virtual-quorum.ts";
 import { clientOf, dropRequest, healthyLink, useVirtualService } from "./virtual-service.ts";
@@ -122,4 +122,47 @@ it("sends no release for a lease that was taken on a single-database service", a
   await lease.release();
   await sleep(100);
   expect(paths).toEqual(["/v1/locks/a/acquire", "/v1/leases/extend"]);
+});
+
+it.each(["held", "lost"])("sends one release request for a %s quorum lease", async (state) => {
+  const { store } = connect();
+  let releaseCount = 0;
+  const run: Store["run"] = (script, ...args) => {
+    if (script.name === "release") releaseCount++;
+    return store.run(script, ...args);
+  };
+  const lease = await createLocks({ store: { ...store, run } }).acquire("a", { renew: true });
+  if (state === "lost") await loseMajority("a");
+  await sleep(20_000);
+  expect(await lease.release()).toBe(state === "lost" ? "lost" : "released");
+  await sleep(100);
+  expect(releaseCount).toBe(1);
+});
+
+it("reports an unnoticed loss on disposal even if the last vote can't be freed", async () => {
+  const service = await startInstance("a quorum");
+  const client = clientOf({
+    fetch: (request) => (request.url.endsWith("/release") ? dropRequest() : service.fetch(request)),
+  });
+  const lease = await client.acquire("a", { renew: true });
+  await loseMajority("a");
+  await sleep(20_000);
+  await expect(lease[Symbol.asyncDispose]()).rejects.toMatchObject(LOST);
+  expect(await keepsVote("a")).toBe(true);
+});
+
+it("frees the last vote on release even if a concurrent extension fails after the loss", async () => {
+  const { store } = connect();
+  let extendCount = 0;
+  const run: Store["run"] = async (script, ...args) => {
+    if (script.name !== "extend" || extendCount++ === 0) return store.run(script, ...args);
+    await sleep(100);
+    throw new HoldfastError("unavailable", "no response");
+  };
+  const lease = await createLocks({ store: { ...store, run } }).acquire("a", { attemptId: "order-42" });
+  await loseMajority("a");
+  await Promise.allSettled([lease.extend(), lease.extend()]);
+  expect(await keepsVote("a")).toBe(true);
+  await lease.release();
+  expect(await keepsVote("a")).toBe(false);
 });

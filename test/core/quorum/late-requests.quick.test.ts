@@ -141,3 +141,35 @@ it.each([{ names: ["a"] }, { names: ["a", "b"] }])(
     }
   },
 );
+
+it.each([{ names: ["a"] }, { names: ["a", "b"] }])(
+  "sends no cancel request for $names through a run-only wrapper if no vote is left over",
+  async ({ names }) => {
+    await connect({ 0: DOWN }).locks.acquire("a");
+    const { store } = connect();
+    const scriptNames: string[] = [];
+    const run: Store["run"] = (script, ...args) => {
+      scriptNames.push(script.name);
+      return store.run(script, ...args);
+    };
+    const acquiring = createLocks({ store: { run } }).acquireAll(names, { waitMs: 0 });
+    await expect(acquiring).rejects.toMatchObject({ code: "timeout" });
+    await sleep(100);
+    expect(scriptNames).not.toContain("cancel");
+  },
+);
+
+it("keeps a waiter's own attempt ID on one database if its grant can't be extended", async () => {
+  await singleNode(0).acquire("a", { ttlMs: 1000 });
+  const store = connect().stores[0] as Store;
+  let extendCount = 0;
+  const run: Store["run"] = async (script, ...args) => {
+    if (script.name === "extend" && extendCount++ === 0) throw noResponse();
+    const reply = await store.run(script, ...args);
+    if (extendCount === 0 && JSON.stringify(reply).includes("granted")) await sleep(3500);
+    return reply;
+  };
+  const lease = await createLocks({ store: { ...store, run } }).acquire("a", { attemptId: "order-42" });
+  expect(extendCount).toBe(1);
+  expect(await lease.release()).toBe("released");
+});
