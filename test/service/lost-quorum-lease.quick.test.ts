@@ -166,3 +166,15 @@ it("frees the last vote on release even if a concurrent extension fails after th
   await lease.release();
   expect(await keepsVote("a")).toBe(false);
 });
+
+it("closes without an error if a lost lease's votes can't be freed", async () => {
+  const service = await startInstance("a quorum");
+  const client = clientOf({
+    fetch: (request) => (request.url.endsWith("/release") ? dropRequest() : service.fetch(request)),
+  });
+  const lease = await client.acquire("a");
+  await loseMajority("a");
+  await expect(lease.extend()).rejects.toMatchObject(LOST);
+  await client.close();
+  expect(await keepsVote("a")).toBe(true);
+});

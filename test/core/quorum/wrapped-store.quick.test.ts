@@ -32,6 +32,12 @@ describe.each<[string, (store: Store) => Store]>([
     await acquire(1000);
   });
 
+  it.each([{}, { 2: DOWN }])("grants multiple locks after a wait (faults: %j)", async (faultByNode) => {
+    await client().acquire("b", { ttlMs: 2000 });
+    const lease = await client(faultByNode).acquireAll(["a", "b"]);
+    expect(await lease.extend()).toBeGreaterThan(0);
+  });
+
   it("extends every lock of a lease", async () => {
     await (await client().acquireAll(["a", "b"], { ttlMs: 1000 })).extend(10_000);
     await sleep(9000);

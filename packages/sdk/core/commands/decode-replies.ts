@@ -118,12 +118,14 @@ export function decodeAcquire(reply: Reply): AcquireReply {
       owner: decodeString(field3),
       serverNow: decodeInteger(field4),
     };
+  if (status !== "held" && status !== "full" && status !== "queued") throw malformedReplyError();
   return {
-    ...(status === "full" || status === "queued" ? { status } : decodeHeldStatus(status)),
+    status,
     freeInMs: decodeInteger(field1),
     heldForMs: decodeInteger(field2),
     place: decodeInteger(field3),
     serverNow: decodeInteger(field4),
+    ...(reply as EmulatedReply).quorumFields,
   };
 }
 
@@ -138,21 +140,20 @@ export function decodeAcquireAll(reply: Reply, lockCount: number): AcquireAllRep
       serverNow: decodeInteger(field3),
       fences: remainingFields.map(decodeFence),
     };
-  if (remainingFields.length !== 1) throw malformedReplyError();
+  if (status !== "held" || remainingFields.length !== 1) throw malformedReplyError();
   return {
-    ...decodeHeldStatus(status),
+    status,
     blocked: decodeInteger(field1) - 1,
     freeInMs: decodeInteger(field2),
     heldForMs: decodeInteger(field3),
     serverNow: decodeInteger(remainingFields[0]),
+    ...(reply as EmulatedReply).quorumFields,
   };
 }
 
-/** Only a quorum's emulated scripts reply "unsettled". */
-function decodeHeldStatus(status: unknown): { readonly status: "held"; readonly unsettled?: true } {
-  if (status === "unsettled") return { status: "held", unsettled: true };
-  if (status !== "held") throw malformedReplyError();
-  return { status };
+/** A quorum's emulated script attaches the fields that a Lua reply has no place for. Legacy clients ignore them. */
+export interface EmulatedReply extends ReadonlyArray<Reply> {
+  readonly quorumFields?: { readonly unsettled?: boolean; readonly retryInMs?: number };
 }
 
 export function decodeConvert(reply: Reply): ConvertReply {
