@@ -6,6 +6,7 @@ import { startGateway } from "../../../packages/dev/gateway/index.ts";
 import { createLocks, foundQuorum, restStore } from "../../../packages/sdk/core/index.ts";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { chromiumPath } from "../../../scripts/system-packages.ts";
+import { RUNS_ALL_TESTS } from "../../support/all-tests.ts";
 import { startChromium } from "../../support/chromium.ts";
 import { startMockRestServer } from "../../support/mock-serverless-redis-http.ts";
 import { startWorker } from "../../support/start-built-worker.ts";
@@ -216,4 +217,4 @@ export const test = base
     return tab;
   })
   .extend("page", ({ visit }) => visit.page)
-  .skipIf(chromiumPath() === null && !process.env.CI);
+  .skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI));
