@@ -27,7 +27,8 @@ afterAll(async () => {
 function run(script: string, args: readonly string[], env: Record<string, string>) {
   const file = fileURLToPath(new URL(`../../scripts/${script}.ts`, import.meta.url));
   return new Promise<{ code: number | null; stdout: string; stderr: string }>((resolve) => {
-    const options = { env, timeout: 50_000 };
+    // The scripts load the source, and compiling it takes most of their time.
+    const options = { env: { NODE_COMPILE_CACHE: process.env.NODE_COMPILE_CACHE, ...env }, timeout: 50_000 };
     const ran = execFile(process.execPath, ["--no-warnings", file, ...args], options, (_, stdout, stderr) =>
       resolve({ code: ran.exitCode, stdout, stderr }),
     );

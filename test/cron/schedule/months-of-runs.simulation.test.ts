@@ -127,9 +127,8 @@ onEveryEngine("cron schedules over simulated time", (f) => {
         const { cron } = cronClient(f);
         const options = { job: f.name(), schedule: expression };
         for (let i = 0; i < 9; i++) {
-          await sleepUntil(
-            nextMinute(Date.now(), (time) => isDue(new Date(+time + offset * 15 * MINUTE_MS))) + 1000,
-          );
+          const offsetMs = offset * 15 * MINUTE_MS;
+          await sleepUntil(nextMinute(Date.now() + offsetMs, isDue) - offsetMs + 1000);
           const outcomes = [await cron.run(options, () => {}), await cron.run(options, () => {})];
           expect(outcomes.map((one) => [one.outcome, answerFor(one).status])).toEqual([
             ["ran", 200],

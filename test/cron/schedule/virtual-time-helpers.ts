@@ -11,7 +11,8 @@ export async function sleepUntil(wallMs: number): Promise<void> {
 
 /** Returns the first whole minute after `afterMs` that satisfies `predicate`. */
 export function nextMinute(afterMs: number, predicate: (time: Date) => boolean): number {
-  let timestamp = (Math.floor(afterMs / MINUTE_MS) + 1) * MINUTE_MS;
-  while (!predicate(new Date(timestamp))) timestamp += MINUTE_MS;
-  return timestamp;
+  // Reuse one date, because fake timers make the constructor slow and a search can span months.
+  const time = new Date((Math.floor(afterMs / MINUTE_MS) + 1) * MINUTE_MS);
+  while (!predicate(time)) time.setTime(time.getTime() + MINUTE_MS);
+  return time.getTime();
 }

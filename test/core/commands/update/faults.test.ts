@@ -124,7 +124,8 @@ onEveryEngine("update under faults", (fixture) => {
   });
 
   describe("when the outcome of the write is unknown", () => {
-    it.each([
+    // Each of these retries for a whole lease, which takes 30 seconds in real time.
+    it.concurrent.each([
       ["drop-reply", "mine"],
       ["drop-request", null],
     ] as const)(
