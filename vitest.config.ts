@@ -43,6 +43,15 @@ const shared = {
  */
 const SECOND_TRIES_IN_REAL_TIME = process.env.CI && !process.env.HOLDFAST_NO_SECOND_TRY ? 1 : 0;
 
+/** These groups' files share a process, and some of them reload or mock modules. */
+const SHARED_PROCESS_GROUPS = ["quick", "timed"];
+
+/**
+ * Node loads and runs the source faster than Vitest's module runner does. This is only for CI, because watch mode can't
+ * see those imports.
+ */
+const NATIVE_SOURCE = process.env.CI ? [/\/packages\/(?:cli|dev|sdk|service)\/.*(?<!\.test)\.ts$/] : [];
+
 const projects = Object.entries(GROUPS).map(
   (
     [name, { time = "real", programs = ["redis-server"], builds = [], maxWorkers = 2 }],
@@ -56,7 +65,8 @@ const projects = Object.entries(GROUPS).map(
       maxWorkers,
       provide: { time, programs, builds },
       retry: time === "real" ? SECOND_TRIES_IN_REAL_TIME : 0,
-      isolate: name !== "quick" && name !== "timed",
+      isolate: !SHARED_PROCESS_GROUPS.includes(name),
+      server: { deps: { external: SHARED_PROCESS_GROUPS.includes(name) ? [] : NATIVE_SOURCE } },
       setupFiles: [
         ...shared.setupFiles,
         ...(name === "quick" ? ["test/support/virtual-time/leftover-timers-hook.ts"] : []),

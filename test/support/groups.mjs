@@ -48,7 +48,7 @@ export const GROUPS = {
    */
   timed: {
     folders: ["test/core/waiting", "test/guarantees"],
-    maxWorkers: 4,
+    maxWorkers: 5,
   },
   /**
    * Server crashes, freezes, failovers, rejections, and data loss; clusters, replicas, and quorums; interoperability
