@@ -47,7 +47,7 @@ jobs:
           node-version: 20 # oldest supported version; the workspace installs its own Node for tooling
       # The runner already has Chrome, Firefox, and conda (used to install other Redis versions).
       - run: sudo apt-get update && sudo apt-get install --yes redis-server lua-check
-      - if: matrix.group == 'apps'
+      - if: matrix.group == 'apps' && inputs.all-tests
         run: sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb
       # The PID 1 tests use `unshare`, which Ubuntu's AppArmor policy blocks.
       - if: matrix.group == 'apps'

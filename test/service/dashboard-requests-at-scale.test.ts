@@ -1,3 +1,5 @@
+/** @module-tag nightly */
+
 import { beforeAll, expect, test, vi } from "vitest";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";

@@ -9,7 +9,8 @@
  * @property {readonly string[]} [builds] - Turbo tasks to run first.
  */
 
-const BROWSERS = ["chromium", "firefox-esr", "webkit2gtk-driver", "xvfb"];
+/** Only nightly tests use these, so other runs neither install nor require them. */
+const NIGHTLY_BROWSERS = process.env.HOLDFAST_ALL_TESTS ? ["firefox-esr", "webkit2gtk-driver", "xvfb"] : [];
 const WORKER = "@holdfast/worker#build";
 
 /**
@@ -95,7 +96,7 @@ export const GROUPS = {
       "test/platforms",
       "test/service",
     ],
-    programs: ["redis-server", ...BROWSERS],
+    programs: ["redis-server", "chromium", ...NIGHTLY_BROWSERS],
     builds: ["build"],
     maxWorkers: 4,
   },

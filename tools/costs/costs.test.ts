@@ -22,7 +22,10 @@ test("the request and command counts in docs/guides/service/costs.md match npm r
   }
 }, 60_000);
 
-test("the monthly costs of an always-on service in docs/guides/service/costs.md match measurements within 4%", async () => {
+test("the monthly costs of an always-on service in docs/guides/service/costs.md match measurements within 4%", {
+  tags: "nightly",
+  timeout: 300_000,
+}, async () => {
   const documented = await readTable("Per 30 days");
   const measured = await measureMonthlyCosts();
   expect(documented).toHaveLength(measured.length);
@@ -34,7 +37,7 @@ test("the monthly costs of an always-on service in docs/guides/service/costs.md 
       0.04,
     );
   }
-}, 300_000);
+});
 
 /** Returns the rows of the table whose first column has this heading. */
 async function readTable(heading: string): Promise<Cost[]> {

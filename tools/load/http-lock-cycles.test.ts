@@ -1,3 +1,5 @@
+/** @module-tag nightly */
+
 import { expect, it, onTestFinished, vi } from "vitest";
 import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
