@@ -46,11 +46,13 @@ const SECOND_TRIES_IN_REAL_TIME = process.env.CI && !process.env.HOLDFAST_NO_SEC
 /** These groups' files share a process, and some of them reload or mock modules. */
 const SHARED_PROCESS_GROUPS = ["quick", "timed"];
 
+const ROOT_PATTERN = ROOT.replaceAll("\\", "/").replace(/[^\w/]/g, "\\$&");
+
 /**
  * Node loads and runs the source faster than Vitest's module runner does. This is only for CI, because watch mode can't
  * see those imports.
  */
-const NATIVE_SOURCE = process.env.CI ? [/\/packages\/(?:cli|dev|sdk|service)\/.*(?<!\.test)\.ts$/] : [];
+const NATIVE_SOURCE = process.env.CI ? [new RegExp(`^${ROOT_PATTERN}packages/.*(?<!\\.test)\\.ts$`)] : [];
 
 const projects = Object.entries(GROUPS).map(
   (
