@@ -18,7 +18,7 @@ export interface TestBrowser {
   close(): Promise<void>;
 }
 
-/** `npm test -- apps` installs these browsers or reports that it can't. */
+/** With `HOLDFAST_ALL_TESTS=1`, `npm test -- apps` installs all of these browsers or reports that it can't. */
 export const BROWSERS = [
   {
     name: "Chromium",
