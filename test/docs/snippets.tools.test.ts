@@ -65,15 +65,16 @@ describe("code snippets in the docs", { timeout: 60_000 }, () => {
     );
 
     const apps = new Set([...files.keys()].map((path) => path.split("/")[0]));
-    it.each(Object.entries(RUNNERS).filter(([name]) => apps.has(name)))(
-      "the %s sample app's tests pass without writing to the configured database",
-      { timeout: 120_000 },
-      async (name, prepare) => {
+    for (const [name, prepare] of Object.entries(RUNNERS).filter(([name]) => apps.has(name)))
+      it(`the ${name} sample app's tests pass without writing to the configured database`, {
+        // The Cloudflare app installs its test runner from the registry, which is slow.
+        tags: name === "cloudflare" ? ["nightly"] : [],
+        timeout: 120_000,
+      }, async () => {
         const app = join(folder, name);
         await reader.execute(process.execPath, await prepare(app, reader.variables()), app);
         expect(await reader.command("DBSIZE")).toBe(0);
-      },
-    );
+      });
   });
 });
 

@@ -1,12 +1,15 @@
+/** @module-tag nightly */
+
 import type { Browser } from "puppeteer-core";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { chromiumPath } from "../../../../scripts/system-packages.ts";
 import type { AppProcess } from "../../../platforms/start-example-apps.ts";
+import { RUNS_ALL_TESTS } from "../../../support/all-tests.ts";
 import { freezeTab, startThrottledChromium, visibilityOf } from "../../../support/puppeteer-browsers.ts";
 import { createUser, runHappyPath, startOneEditor, type Tab } from "./app-driver.ts";
 import { startNetwork } from "./network-fault-proxy.ts";
 
-describe.skipIf(chromiumPath() === null && !process.env.CI)(
+describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))(
   "the example editor in Chromium",
   { timeout: 180_000 },
   () => {

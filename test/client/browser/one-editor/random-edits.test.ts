@@ -1,6 +1,9 @@
+/** @module-tag nightly */
+
 import { expect, it, vi } from "vitest";
 import { createRandom } from "../../../../packages/dev/testing/seeded-random.ts";
 import { chromiumPath } from "../../../../scripts/system-packages.ts";
+import { RUNS_ALL_TESTS } from "../../../support/all-tests.ts";
 import { PROPERTY_SEED } from "../../../support/property-seed.ts";
 import { startThrottledChromium } from "../../../support/puppeteer-browsers.ts";
 import { startOneEditor } from "./app-driver.ts";
@@ -23,7 +26,7 @@ interface Word {
   isStored: boolean;
 }
 
-it.skipIf(chromiumPath() === null && !process.env.CI)(
+it.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))(
   `random edits never lose text unless the user discards it, and "Saved" is accurate (seed ${PROPERTY_SEED})`,
   { timeout: 240_000 },
   async ({ onTestFailed }) => {
