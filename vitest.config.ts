@@ -46,6 +46,7 @@ const SECOND_TRIES_IN_REAL_TIME = process.env.CI && !process.env.HOLDFAST_NO_SEC
 /** These groups' files share a process, and some of them reload or mock modules. */
 const SHARED_PROCESS_GROUPS = ["quick", "timed"];
 
+/** The clone itself may be inside a folder named `packages`. */
 const ROOT_PATTERN = ROOT.replaceAll("\\", "/").replace(/[^\w/]/g, "\\$&");
 
 /**
