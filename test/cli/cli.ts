@@ -3,9 +3,9 @@ import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { rolldown } from "rolldown";
 import { afterAll, afterEach, beforeAll, expect, vi } from "vitest";
 import type { Gateway } from "../../packages/dev/gateway/index.ts";
-import { bundleApp } from "../support/bundle-app.ts";
 import { TOKEN } from "../support/fixture.ts";
 
 const PACKAGES = fileURLToPath(new URL("../../packages", import.meta.url));
@@ -46,7 +46,7 @@ export function setupCli(gateway?: () => Gateway) {
     const child = spawn(file, commandArgs, {
       env: {
         PATH: process.env.PATH ?? "",
-        // Compiling the bundle takes a quarter of the time of a short command.
+        // Compiling the bundle takes much of a short command's time.
         NODE_COMPILE_CACHE: join(folder, "compiled"),
         ...(gateway && { UPSTASH_REDIS_REST_URL: gateway().url, UPSTASH_REDIS_REST_TOKEN: TOKEN }),
         ...env,
@@ -91,12 +91,19 @@ function captureProcess(child: ChildProcess) {
   };
 }
 
-/** Bundles all package sources into one file, so no prior build is needed. */
+/** Bundles the CLI's sources, so no prior build is needed. */
 async function build(): Promise<string> {
   // This folder resolves the same libraries as the built package. It's as deep as `serve/`, so the relative path to the
   // dashboard works.
   const folder = await mkdtemp(join(PACKAGES, "../scripts/node_modules/.test-"));
-  await writeFile(join(folder, "cli.js"), await bundleApp(join(PACKAGES, "cli/cli.ts"), "node"));
+  await using bundle = await rolldown({
+    input: join(PACKAGES, "cli/cli.ts"),
+    platform: "node",
+    logLevel: "silent",
+    resolve: { mainFields: ["module", "main"] },
+  });
+  // As in the package, `serve` gets its own chunk. In a single file, it would double every command's startup time.
+  await bundle.write({ dir: folder, format: "esm" });
   // `serve` starts the embedded engine from a sibling file. Node can run the source directly.
   const engine = join(PACKAGES, "dev/gateway/engine/embedded-process.ts");
   await writeFile(join(folder, "embedded-process.js"), `import ${JSON.stringify(engine)};\n`);
