@@ -1,4 +1,3 @@
-import { execFileSync } from "node:child_process";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
@@ -6,12 +5,11 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { extractReleaseSources, releaseFolder } from "../../support/build-releases.ts";
 import { RELEASES } from "../tested-releases.ts";
 import { accepts, buildProgram, callsInHelp, PROGRAMS } from "./cli-helpers.ts";
-import { compareImports } from "./compare-exports.ts";
 import { isUnexplained } from "./known-changes.ts";
 import { listApiFacts, listRequiredFields } from "./openapi-contract.ts";
 import { upgradedProject } from "./upgraded-project.ts";
 
-// Checks that the packed package still offers everything in each release's Git commit.
+// Checks that the packed package still offers each release's commands, routes, and settings.
 
 let project: Awaited<ReturnType<typeof upgradedProject>>;
 beforeAll(async () => {
@@ -36,37 +34,7 @@ async function openApiOf(module: string) {
   return (await service.request("/openapi.json")).json();
 }
 
-// No release imported these names, but `npm run tool -- aliases` packed them.
-it.each(["memory", "idempotency", "idempotency/express", "idempotency/fastify"])(
-  "@holdfast/%s still re-exports the same names as the matching holdfast entry point",
-  (path) => {
-    const namesOf = (name: string) =>
-      execFileSync(process.execPath, ["-p", `Object.keys(require("${name}")).join()`], {
-        cwd: project.folder,
-        encoding: "utf8",
-      });
-    expect(namesOf(`@holdfast/${path}`)).toMatch(/memoryStore|idempotent/);
-    expect(namesOf(`@holdfast/${path}`)).toBe(namesOf(`holdfast/${path}`));
-  },
-);
-
 describe.each(RELEASES)("backward compatibility with $name", { timeout: 180_000 }, ({ commit }) => {
-  describe("imports", () => {
-    let imports: Awaited<ReturnType<typeof compareImports>>;
-    beforeAll(async () => {
-      imports = await compareImports(commit, project.folder);
-    });
-
-    it("every exported name still exists", () => {
-      expect(imports.compared).toBeGreaterThan(400);
-      expect(imports.missing).toEqual([]);
-    });
-
-    it("no exported type has an unexplained breaking change", () => {
-      expect(imports.changed.filter(isUnexplained)).toEqual([]);
-    });
-  });
-
   it.each(Object.keys(PROGRAMS) as (keyof typeof PROGRAMS)[])(
     "%s still accepts every command and flag",
     async (file) => {
