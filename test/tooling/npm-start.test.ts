@@ -85,42 +85,48 @@ describe("npm start in a fresh clone", { timeout: LIMIT_MS, skip }, () => {
     await run.expectNothingLeft();
   });
 
-  it.each([
-    ["SIGINT", "during startup", "Starting"],
-    ["SIGTERM", "during the demo", FIRST_GRANT],
-    ["SIGHUP", "during the demo", FIRST_GRANT],
-  ] as const)("exits with code 130 and leaves nothing running after %s %s", async (signal, _when, moment) => {
-    await using run = await startRun([], clone);
-    await run.waitForOutput(moment);
-    run.signalGroup(signal);
-    await run.endsWith(130);
-    expect(run.output()).not.toMatch(/did not|failed|error/i);
-    await run.expectNothingLeft();
-  });
+  // Each run builds the package again.
+  describe("when interrupted or unable to start", { tags: "nightly" }, () => {
+    it.each([
+      ["SIGINT", "during startup", "Starting"],
+      ["SIGTERM", "during the demo", FIRST_GRANT],
+      ["SIGHUP", "during the demo", FIRST_GRANT],
+    ] as const)(
+      "exits with code 130 and leaves nothing running after %s %s",
+      async (signal, _when, moment) => {
+        await using run = await startRun([], clone);
+        await run.waitForOutput(moment);
+        run.signalGroup(signal);
+        await run.endsWith(130);
+        expect(run.output()).not.toMatch(/did not|failed|error/i);
+        await run.expectNothingLeft();
+      },
+    );
 
-  it("leaves nothing running after SIGKILL", async () => {
-    await using run = await startRun([], clone);
-    await run.waitForOutput(FIRST_GRANT);
-    process.kill(run.pid, "SIGKILL");
-    await run.endsWith("SIGKILL");
-    await run.expectNothingLeft();
-  });
+    it("leaves nothing running after SIGKILL", async () => {
+      await using run = await startRun([], clone);
+      await run.waitForOutput(FIRST_GRANT);
+      process.kill(run.pid, "SIGKILL");
+      await run.endsWith("SIGKILL");
+      await run.expectNothingLeft();
+    });
 
-  it("exits with code 1 before starting anything and suggests another port if a port is in use", async () => {
-    const other = createServer();
-    await new Promise<void>((resolve) => other.listen(0, "127.0.0.1", resolve));
-    const { port } = other.address() as { port: number };
-    const gatewayPort = await freePort();
-    try {
-      await using run = await startRun([], { ...clone, gatewayPort, workerPort: port });
-      await run.endsWith(1);
-      expect(run.output()).toContain(`Port ${port}, for the service, is in use.`);
-      expect(run.output()).toMatch(new RegExp(`npm start -- --port ${gatewayPort} --worker-port \\d+\n`));
-      expect(run.output()).not.toContain("Starting");
-      expect(descendants(run.pid)).toEqual([]);
-      expect(await isListening(gatewayPort)).toBe(false);
-    } finally {
-      other.close();
-    }
+    it("exits with code 1 before starting anything and suggests another port if a port is in use", async () => {
+      const other = createServer();
+      await new Promise<void>((resolve) => other.listen(0, "127.0.0.1", resolve));
+      const { port } = other.address() as { port: number };
+      const gatewayPort = await freePort();
+      try {
+        await using run = await startRun([], { ...clone, gatewayPort, workerPort: port });
+        await run.endsWith(1);
+        expect(run.output()).toContain(`Port ${port}, for the service, is in use.`);
+        expect(run.output()).toMatch(new RegExp(`npm start -- --port ${gatewayPort} --worker-port \\d+\n`));
+        expect(run.output()).not.toContain("Starting");
+        expect(descendants(run.pid)).toEqual([]);
+        expect(await isListening(gatewayPort)).toBe(false);
+      } finally {
+        other.close();
+      }
+    });
   });
 });

@@ -8,9 +8,9 @@ import { readFile } from "../../../../scripts/lua/source-files.ts";
 import { MUTANTS } from "../../../../tools/simulation/mutants/list/index.ts";
 import { type FastPathPair, replaceOnce, startFastPathPair } from "./compare-lua-fast-path.ts";
 
-// The differential test (register-seed-tests.ts) compares the fast and general paths in every state it reaches. This
-// file adds edge cases that random moves rarely hit and records that only other versions write. Each differs from a
-// plain record in one field.
+// The differential test (register-seed-tests.ts) compares the fast and general paths in random states. This file adds
+// edge cases that random moves rarely hit and records that only other versions write. Each differs from a plain record
+// in one field.
 
 const RECEIPT = "{n}:receipt:mine";
 const KEYS = ["{n}", "{n}:queue", "{n}:holders", "{n}:expiries", "{n}:gone"];

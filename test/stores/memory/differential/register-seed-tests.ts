@@ -3,17 +3,21 @@ import { PROPERTY_SEED } from "../../../support/property-seed.ts";
 import { SUITES } from "./command-suites.ts";
 import { startFastPathPair } from "./compare-lua-fast-path.ts";
 import { compareStores } from "./compare-stores.ts";
-import type { StorePair } from "./memory-and-redis-stores.ts";
+import { type StorePair, startStorePair } from "./memory-and-redis-stores.ts";
 
 /**
- * Registers a differential test per subject. Scripts with a fast path also run without it in every state reached. Set
- * `HOLDFAST_PROPERTY_SEED=7` for different sequences.
+ * Registers a differential test per subject. With `comparesPaths`, scripts with a fast path also run without it in every
+ * state reached, on a second server. Set `HOLDFAST_PROPERTY_SEED=7` for different sequences.
  */
-export function compareSeeds(count: number, length: number, { mustReachAll = false } = {}): void {
+export function compareSeeds(
+  count: number,
+  length: number,
+  { mustReachAll = false, comparesPaths = true } = {},
+): void {
   const firstSeed = (PROPERTY_SEED - 1) * count + 1;
   let emptySides: () => StorePair;
   beforeAll(async () => {
-    ({ emptySides } = (await startFastPathPair())());
+    emptySides = comparesPaths ? (await startFastPathPair())().emptySides : await startStorePair();
   });
 
   it.each(Object.entries(SUITES))(
