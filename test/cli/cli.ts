@@ -102,7 +102,7 @@ async function build(): Promise<string> {
     logLevel: "silent",
     resolve: { mainFields: ["module", "main"] },
   });
-  // As in the package, `serve` gets its own chunk. In a single file, it would double every command's startup time.
+  // As in the package, `serve` gets its own chunk. Bundling it with the rest would double the startup time.
   await bundle.write({ dir: folder, format: "esm" });
   // `serve` starts the embedded engine from a sibling file. Node can run the source directly.
   const engine = join(PACKAGES, "dev/gateway/engine/embedded-process.ts");
