@@ -84,6 +84,16 @@ const minFence = fence
     "Raises the lease's fencing token to this value so that locks acquired separately share one token. Must be the token of one of the leases, or at most a minute ahead of the service's clock.",
   );
 
+export const extendAllQuery = z.object({
+  maxFence: z.coerce
+    .number()
+    .pipe(fence)
+    .optional()
+    .describe(
+      "Treats a lease with a higher fencing token as not held, because it's a later grant to the same attempt.",
+    ),
+});
+
 export const extendAllBody = z
   .strictObject({
     leases: leaseArraySchema(

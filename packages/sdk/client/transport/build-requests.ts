@@ -123,11 +123,14 @@ export function releaseCalls(
 
 export type LeaseToExtend = ExtendAllRequest["leases"][number];
 
+/** `maxFence` goes in the query, because legacy services reject unknown body fields, and CORS may block a header. */
 export function extendCalls(
   leasesToExtend: readonly LeaseToExtend[],
+  maxFence?: number,
 ): { call: ServiceCall; count: number }[] {
+  const path = `v1/leases/extend${maxFence ? `?maxFence=${maxFence}` : ""}`;
   return toBatches(leasesToExtend).map((leases) => ({
-    call: { path: "v1/leases/extend", body: { leases } satisfies ExtendAllRequest, name: leases[0]?.name },
+    call: { path, body: { leases } satisfies ExtendAllRequest, name: leases[0]?.name },
     count: leases.length,
   }));
 }

@@ -22,10 +22,16 @@ export interface LeaseCommands {
   /**
    * Extends leases and returns each one's remaining milliseconds: 0 if it's no longer held, or -1 if unknown. If this
    * takes multiple requests, call `onSend` only for the first, so no lease is trusted for too long. `minFence` raises a
-   * lease's fencing token, so separately acquired locks can share a token.
+   * lease's fencing token, so separately acquired locks can share a token. A lease whose token exceeds `maxFence` is
+   * a later grant, so it counts as not held.
    */
   extend(
-    leases: readonly (Claim & { name: string; ttlMs: number; minFence?: number | undefined })[],
+    leases: readonly (Claim & {
+      name: string;
+      ttlMs: number;
+      minFence?: number | undefined;
+      maxFence?: number | undefined;
+    })[],
     options: RunOptions,
   ): Promise<number[]>;
   /**
@@ -39,7 +45,8 @@ export interface LeaseCommands {
   ): Promise<boolean>;
   /**
    * Cancels an attempt: releases anything it acquired, removes it from the queue, and blocks its late requests. All
-   * targets must be the same kind, and `terms` must match the `acquire` call.
+   * targets must be the same kind, and `terms` must match the `acquire` call. On a quorum, only `release` ends a lease
+   * that has been extended.
    */
   takeBack(targets: readonly Target[], claim: Claim, terms: AttemptTerms, options: RunOptions): Promise<void>;
 }
@@ -52,7 +59,11 @@ export interface Leftover {
   readonly asked?: { readonly target: Target; readonly terms: AttemptTerms };
 }
 
+export type LeasesToExtend = Parameters<LeaseCommands["extend"]>[0];
+
 export interface StoreLeaseCommands extends LeaseCommands {
+  /** @param areVotes - Whether the store is a quorum's node. A cancel request then spares these leases. */
+  extend(leases: LeasesToExtend, options: RunOptions, areVotes?: boolean): Promise<number[]>;
   readonly cancelAll?: (orphans: readonly Leftover[], options: RunOptions) => Promise<void>;
   /** Whether waiters must confirm every reservation, even one that covers the full TTL. Off by default. */
   readonly confirmsEveryGrant?: boolean;

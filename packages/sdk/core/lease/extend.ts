@@ -1,6 +1,5 @@
 import { type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
-import type { Claim } from "../commands/acquire-attempt-fields.ts";
-import type { StoreLeaseCommands } from "../commands/lease-commands.ts";
+import type { LeasesToExtend, StoreLeaseCommands } from "../commands/lease-commands.ts";
 import { HoldfastError } from "../errors.ts";
 import type { Emit } from "../events.ts";
 import type { RunOptions } from "../store/store.ts";
@@ -100,10 +99,10 @@ async function fetchLeaseModes(
 /** Returns one result per row. Never rejects. */
 export async function extendLocks(
   { clock, commands }: ExtendContext,
-  leasesToExtend: readonly (Claim & { name: string; ttlMs: number })[],
+  leasesToExtend: LeasesToExtend,
   options: RunOptions,
 ): Promise<ExtendReply[]> {
-  async function sendChunk(chunk: typeof leasesToExtend): Promise<ExtendReply[]> {
+  async function sendChunk(chunk: LeasesToExtend): Promise<ExtendReply[]> {
     let sentAt = instant(clock);
     const onSend = () => {
       sentAt = instant(clock);

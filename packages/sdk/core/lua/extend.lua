@@ -2,10 +2,12 @@
 --
 -- KEYS   five keys per lease (lib/lock.lua)
 -- ARGV   three per lease: attempt, owner, TTL in ms
---        then, optionally, a minimum fencing token per lease. acquireAll uses this to assign one token to
---        locks it acquired individually
+--        then, optionally, 1 if the leases are a quorum's votes, or else 0
+--        then, optionally, two fencing tokens per lease, each 0 for none:
+--          a minimum, which acquireAll uses to assign one token to locks it acquired individually
+--          a maximum. A holder with a higher token is a later grant, won by a duplicate acquire request
 -- reply  for each lease: its remaining ms
---        | 0: not held by that owner, or the minimum token was rejected
+--        | 0: not held by that owner within the maximum token, or the minimum token was rejected
 --        | -1: a newer version wrote the record
 --
 -- Atomic because the lock could otherwise change hands between the owner check and the write.
@@ -17,6 +19,7 @@ local Handover = require('locks.handover')
 local Holders = require('locks.holders')
 local Limits = require('locks.script-work-limits')
 local Lock = require('locks.lock')
+local Marks = require('locks.lease-marks')
 local Notifications = require('locks.waiter-notifications')
 
 local NOT_HELD, UNREADABLE = 0, -1
@@ -27,10 +30,18 @@ local MAX_AHEAD_MICROS = 86400000000
 local mutex = #ARGV == 3 and FastPath.find_own({ attempt = ARGV[1], owner = ARGV[2] })
 if mutex and not FastPath.has_expired(mutex) then return { FastPath.extend(mutex, tonumber(ARGV[3])) } end
 
+local are_votes = ARGV[3 * Lock.count() + 1] == '1'
+
 local function lease_at(i)
   local attempt, owner, ttl_ms = unpack(ARGV, 3 * i - 2, 3 * i)
-  local min_fence = ARGV[3 * Lock.count() + i] or 0
-  return { attempt = attempt, owner = owner, ttl_ms = tonumber(ttl_ms), min_fence = tonumber(min_fence) }
+  local fences_at = 3 * Lock.count() + 2 * i
+  return {
+    attempt = attempt,
+    owner = owner,
+    ttl_ms = tonumber(ttl_ms),
+    min_fence = tonumber(ARGV[fences_at] or 0),
+    max_fence = tonumber(ARGV[fences_at + 1] or 0),
+  }
 end
 
 local function extend(lock, lease)
@@ -38,9 +49,12 @@ local function extend(lock, lease)
   -- A script removes only a limited number of expired leases (lib/script-work-limits.lua), so this holder may
   -- have expired without being removed.
   if not holder or holder.expires_at <= Clock.now() then return NOT_HELD end
+  if lease.max_fence > 0 and holder.fence > lease.max_fence then return NOT_HELD end
   if lease.min_fence > Clock.micros() + MAX_AHEAD_MICROS then return NOT_HELD end
   Holders.extend(lock, holder, lease.ttl_ms)
   Holders.raise_fence(lock, holder, lease.min_fence)
+  -- The extension may come from a retry whose acquire request never adopted this vote.
+  if are_votes then Marks.adopt(lock.record, holder.attempt) end
   -- A request with a minimum token is acquireAll's final step, not a renewal.
   local is_renewal = lease.min_fence == 0
   -- Reported by inspect.lua.

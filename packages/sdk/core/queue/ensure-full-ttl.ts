@@ -1,7 +1,8 @@
 import { type Deadline, elapsedMs, type Instant, leaseValidityMs, msUntil } from "../clock.ts";
 import type { Claim } from "../commands/acquire-attempt-fields.ts";
+import { isQuorumLease } from "../commands/is-quorum-lease.ts";
 import { expiredEarlyMessage, HoldfastError, MissedLeaseError } from "../errors.ts";
-import { combineExtendReplies, type ExtendContext, extendLocks } from "../lease/extend.ts";
+import { combineExtendReplies, type ExtendContext, type ExtendReply, extendLocks } from "../lease/extend.ts";
 import { NEAR_FULL_TTL_FRACTION, typicalGrantDelayMs } from "../lease/lease-info.ts";
 import type { RunOptions } from "../store/store.ts";
 
@@ -16,6 +17,7 @@ interface GrantReply {
   readonly names: readonly string[];
   readonly claim: Claim;
   readonly ttlMs: number;
+  readonly fence: number;
   readonly sentAt: Instant;
   readonly remainingMs: number;
 }
@@ -28,6 +30,9 @@ interface GrantReply {
  * - The response was delayed.
  * - A Worker's clock was frozen before the request.
  *
+ * If the grant has ended, a duplicate acquire request may have won a later one for the same claim. The extension sends
+ * the token as an upper bound, so the caller can't get that later lease with the old token.
+ *
  * @throws MissedLeaseError if the lease has already ended; HoldfastError `unavailable` if the lease is shorter than a
  * round trip or the store doesn't respond.
  */
@@ -36,19 +41,29 @@ export async function ensureFullTtl(
   reply: GrantReply,
   runOptions: RunOptions,
 ): Promise<Deadline> {
-  const { clock } = context;
-  const { names, claim, ttlMs } = reply;
+  const { clock, commands } = context;
+  const { names, claim, ttlMs, fence } = reply;
   const [name = ""] = names;
-  let { sentAt, remainingMs } = reply;
-  const wasReplyDelayed = elapsedMs(clock, sentAt) > typicalGrantDelayMs(ttlMs);
-  if (wasReplyDelayed || remainingMs < ttlMs * NEAR_FULL_TTL_FRACTION) {
-    const leasesToExtend = names.map((name) => ({ name, ...claim, ttlMs }));
+  const toDeadline = ({ sentAt, remainingMs }: ExtendReply): Deadline => ({
+    from: sentAt,
+    ms: leaseValidityMs(Math.min(remainingMs, ttlMs)),
+  });
+  async function extend(maxFence?: number): Promise<Deadline> {
+    const leasesToExtend = names.map((name) => ({ name, ...claim, ttlMs, maxFence }));
     const extendReply = combineExtendReplies(await extendLocks(context, leasesToExtend, runOptions));
     if (extendReply.error !== undefined) throw extendReply.error;
     if (extendReply.remainingMs === 0) throw new MissedLeaseError(name);
-    ({ sentAt, remainingMs } = extendReply);
+    return toDeadline(extendReply);
   }
-  const deadline = { from: sentAt, ms: leaseValidityMs(Math.min(remainingMs, ttlMs)) };
+  let deadline = toDeadline(reply);
+  const wasReplyDelayed = elapsedMs(clock, reply.sentAt) > typicalGrantDelayMs(ttlMs);
+  if (wasReplyDelayed || reply.remainingMs < ttlMs * NEAR_FULL_TTL_FRACTION) {
+    // A slow node may have voted for this same grant with a higher token, and the bound would reject that vote. So a
+    // quorum only gets the bound once the grant may have expired, which can happen during the first extension.
+    const needsBound = () => !isQuorumLease(commands, claim.owner) || msUntil(clock, toDeadline(reply)) <= 0;
+    if (!needsBound()) deadline = await extend();
+    if (needsBound()) deadline = await extend(fence);
+  }
   if (msUntil(clock, deadline) <= 0) throw new HoldfastError("unavailable", expiredEarlyMessage(name));
   return deadline;
 }

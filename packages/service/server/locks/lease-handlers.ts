@@ -120,7 +120,7 @@ export const convert: Handler<"convert"> = async (c, { params: { name }, body })
   throw new LockLostError(name, fence, "taken");
 };
 
-export const extendAll: Handler<"extendAll"> = async (c, { body: { leases } }) => {
+export const extendAll: Handler<"extendAll"> = async (c, { query: { maxFence }, body: { leases } }) => {
   for (const [i, { name, ttlMs }] of leases.entries()) {
     checkName(c, name);
     checkTtl(c, ttlMs, `leases.${i}.ttlMs`);
@@ -132,6 +132,7 @@ export const extendAll: Handler<"extendAll"> = async (c, { body: { leases } }) =
       name,
       ttlMs,
       minFence,
+      maxFence,
     })),
   );
   const shortestTtlMs = Math.min(...leases.map(({ ttlMs }) => ttlMs));

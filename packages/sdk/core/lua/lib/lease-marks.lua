@@ -2,6 +2,7 @@
 --
 --   +attempt               The lease is adopted: a call with the same attempt ID but another owner has
 --                          received it. The lease keeps the first call's owner, whose cancel must not end it.
+--                          An extended vote also counts as adopted, because any such call may rely on it.
 --   +=fence:expiry:nonce   The lease is that waiter's unconfirmed reservation. Earlier versions confirm it
 --                          without removing the mark, but they change its expiry.
 --
