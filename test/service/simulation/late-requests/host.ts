@@ -5,8 +5,6 @@ import type { Link } from "../databases.ts";
 import { FaultyLink } from "../faulty-link.ts";
 
 const MAX_DELAY_MS = 600_000;
-/** An outage delays this many requests and drops the rest, most of which are identical retries. */
-const MAX_DELAYED_REQUESTS = 12;
 const GRANT_PATTERN = /"granted"|"lease"/;
 
 export interface FaultListener {
@@ -14,6 +12,10 @@ export interface FaultListener {
   onUnansweredRequest(): void;
   onDelay(arrivesAt: number): void;
   onOutage(forMs: number): void;
+}
+
+export interface HostLink extends Link {
+  disconnect(forMs: number): void;
 }
 
 interface Outage {
@@ -50,16 +52,24 @@ export class Host {
   readonly #random: Random;
   readonly #listener: FaultListener;
   readonly #ttlMs: number;
+  readonly #maxDelayedRequests: number;
   readonly #outageChance: { readonly grant: number; readonly other: number };
   #outagesLeft: number;
   #outage: Outage | undefined;
   #resumesAt = 0;
 
-  constructor(random: Random, listener: FaultListener, outageCount: number, ttlMs: number) {
+  constructor(
+    random: Random,
+    listener: FaultListener,
+    outageCount: number,
+    ttlMs: number,
+    maxDelayedRequests: number,
+  ) {
     this.#random = random;
     this.#listener = listener;
     this.#outagesLeft = outageCount;
     this.#ttlMs = ttlMs;
+    this.#maxDelayedRequests = maxDelayedRequests;
     this.#outageChance = random.pick([
       { grant: 0.9, other: 0.02 },
       { grant: 0.2, other: 0.2 },
@@ -67,18 +77,20 @@ export class Host {
   }
 
   /** @param downForMs - The link starts out disconnected for this long. */
-  createLink(index: number, downForMs = 0): Link {
+  createLink(index: number, downForMs = 0): HostLink {
     const link = new FaultyLink(this.#random);
     link.startOutage("reset", downForMs);
     return {
       send: (init, handle) => link.send(init, (signal) => this.#deliver(index, () => handle(signal))),
+      disconnect: (forMs) => link.startOutage("reset", forMs),
     };
   }
 
   async #deliver(linkIndex: number, handle: () => Promise<Response>): Promise<Response> {
     const earlierOutage = this.#outageOn(linkIndex);
     if (earlierOutage && Date.now() >= earlierOutage.blocksAt) {
-      if (earlierOutage.delayedCount++ < MAX_DELAYED_REQUESTS) void this.#deliverLate(earlierOutage, handle);
+      if (earlierOutage.delayedCount++ < this.#maxDelayedRequests)
+        void this.#deliverLate(earlierOutage, handle);
       throw new TypeError("fetch failed");
     }
     const response = await handle();

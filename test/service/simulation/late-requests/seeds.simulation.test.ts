@@ -31,13 +31,26 @@ describe.each([
   });
 });
 
-// Each seed finds a second holder in prerelease 17. If you change the simulation, search that release for new ones.
+// If you change the simulation, search the releases named below for new seeds.
+
+// This seed finds an old token in prerelease 18.
+it("P2 a paused caller gets a new token if a duplicate request has the lock", {
+  timeout: 240_000,
+}, async () => {
+  const { violations, grantCount } = await simulate({ usesService: true, nodeCount: 0 }, 128_045);
+  expect(violations).toEqual([]);
+  expect(grantCount).toBeGreaterThan(0);
+});
+
+// The first five seeds find a second holder in prerelease 17, and the others in prerelease 18.
 it.each([
   { seed: 14, fault: "an extend request arrives after a later grant" },
   { seed: 52, fault: "an extend request arrives after a later grant" },
   { seed: 8, fault: "an extend request goes unanswered after a node loses its data" },
   { seed: 9, fault: "a failed request's withdrawals arrive late" },
   { seed: 19, fault: "a failed request's withdrawals arrive late" },
+  { seed: 124, fault: "a failed request's cancel arrives after a retry with its ID has the lease" },
+  { seed: 198, fault: "a failed request's cancel arrives after a retry with its ID has the lease" },
 ])("P1 has one holder if $fault (seed $seed)", { timeout: 240_000 }, async ({ seed }) => {
   const { violations, grantCount } = await simulate({ usesService: true, nodeCount: 3 }, seed);
   expect(violations).toEqual([]);

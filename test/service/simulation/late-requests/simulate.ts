@@ -20,9 +20,11 @@ import {
   startDatabases,
 } from "../databases.ts";
 import { createPost } from "../deployment.ts";
-import { type Call, callOverHttp, callSdk } from "./calls.ts";
+import type { Call } from "./calls.ts";
 import { type FaultListener, Host } from "./host.ts";
+import { NodeOutage } from "./node-outage.ts";
 import { Rival } from "./rival.ts";
+import { CALLERS, INSTANCES, ROUNDS, type Round } from "./rounds.ts";
 
 export interface Route {
   readonly usesService: boolean;
@@ -36,27 +38,15 @@ export interface Result {
   lateRequestCount: number;
 }
 
-const ROUND_COUNT = 3;
-const CALLERS = ["brief", "lasting"];
-const INSTANCES = ["first", "second"];
-/** Faults on one hop can keep a call from reaching a bug on the other, so some hosts usually stay healthy. */
-const FAULTY_HOSTS = [
-  CALLERS,
-  CALLERS,
-  ["first"],
-  INSTANCES,
-  [...CALLERS, "first"],
-  [...CALLERS, ...INSTANCES],
-];
 const MAX_ROUND_MS = 3_600_000;
 const HEALTHY_LINK: Link = { send: (_, handle) => handle(new AbortController().signal) };
 
 export async function simulate(route: Route, seed: number): Promise<Result> {
   await using databases = await startDatabases(seed, route.nodeCount);
   const result: Result = { violations: [], grantCount: 0, lateRequestCount: 0 };
-  for (let round = 0; round < ROUND_COUNT; round++) {
-    const name = `round-${round}`;
-    await runRound(route, databases, name, (label) => createRandom(seed, `${name} ${label}`), result);
+  for (const [i, round] of ROUNDS.entries()) {
+    const name = `round-${i}`;
+    await runRound(route, round, databases, name, (label) => createRandom(seed, `${name} ${label}`), result);
   }
   return result;
 }
@@ -64,6 +54,7 @@ export async function simulate(route: Route, seed: number): Promise<Result> {
 /** Two callers compete for a lock. One holds it briefly, and the other until every delayed request has arrived. */
 async function runRound(
   route: Route,
+  round: Round,
   databases: Databases,
   name: string,
   randomFor: (label: string) => Random,
@@ -85,14 +76,27 @@ async function runRound(
     },
   };
   const hasLateRequests = () => Date.now() < lastArrivalAt + 2000;
-  const faultyHosts = route.usesService ? random.pick(FAULTY_HOSTS) : CALLERS;
+  const faultyHosts = route.usesService ? random.pick(round.faultyHosts) : CALLERS;
   const outageCount = random.whole(1, 2);
   const createHost = (label: string) =>
-    new Host(randomFor(`${label} host`), faultListener, faultyHosts.includes(label) ? outageCount : 0, ttlMs);
+    new Host(
+      randomFor(`${label} host`),
+      faultListener,
+      faultyHosts.includes(label) ? outageCount : 0,
+      ttlMs,
+      round.maxDelayedRequests,
+    );
   // If the last node misses the vote, the lease has a bare majority.
-  const lastNodeDownMs = route.nodeCount > 0 ? random.pick([0, random.between(2000, 8000)]) : 0;
-  const addressesFor = (host: Host) =>
-    databases.connect((i) => host.createLink(i, i === route.nodeCount ? lastNodeDownMs : 0));
+  const pickLastNodeDownMs = () => (route.nodeCount > 0 ? random.pick([0, random.between(2000, 8000)]) : 0);
+  const sharedDownMs = pickLastNodeDownMs();
+  const nodeOutage = new NodeOutage(randomFor("node outage"), route.nodeCount, ttlMs, rival);
+  function addressesFor(host: Host): Addresses {
+    // A retry can miss a node that the failed request reached, or the reverse.
+    const downMs = round.hasOwnIds ? pickLastNodeDownMs() : sharedDownMs;
+    return databases.connect((i) =>
+      nodeOutage.add(i, host.createLink(i, i === route.nodeCount ? downMs : 0)),
+    );
+  }
   const instances = route.usesService
     ? INSTANCES.map((id) => createService(addressesFor(createHost(id))))
     : [];
@@ -103,18 +107,27 @@ async function runRound(
     const use: Call["use"] = async (lease) => {
       result.grantCount++;
       using _ = checker.hold(lease);
+      if (round.hasOwnIds) void nodeOutage.run();
       await sleep(workMs);
       while (label === "lasting" && hasLateRequests() && lease.remainingMs() > 0 && !lease.signal.aborted)
         await sleep(2000);
     };
     const call = { name, ttlMs, waitMs, random, use };
     await sleep(random.between(0, 500));
-    if (!route.usesService) return callSdk(connectDirectly(addressesFor(host), host.clock), call);
+    if (!route.usesService) return round.callSdk(connectDirectly(addressesFor(host), host.clock), call);
     const link = host.createLink(0);
+    let failureCount = 0;
     const fetchService: typeof fetch = (url, init) =>
-      link.send(init, async (signal) => random.pick(instances).fetch(new Request(url, { ...init, signal })));
-    if (random.chance(0.2)) return callOverHttp(createPost(fetchService, OPERATOR_KEY), call);
-    return callSdk(
+      link.send(init, async (signal) => {
+        // Callers with their own IDs stay with one instance until it fails, so a retry reaches the other.
+        const instance = (round.hasOwnIds && instances[failureCount % 2]) || random.pick(instances);
+        const response = await instance.fetch(new Request(url, { ...init, signal }));
+        if (response.status >= 500) failureCount++;
+        return response;
+      });
+    if (random.chance(round.httpChance))
+      return round.callOverHttp(createPost(fetchService, OPERATOR_KEY), call);
+    return round.callSdk(
       createClient({ url: SERVICE_URL, token: OPERATOR_KEY, fetch: fetchService, clock: host.clock }),
       call,
     );
@@ -126,7 +139,7 @@ async function runRound(
     await databases.nodes[0]?.command("FLUSHALL");
   }
 
-  if (random.chance(0.75)) await rival.take(1000);
+  if (random.chance(round.heldChance)) await rival.take(1000);
   const tasks = [
     runCaller("lasting", random.pick([10_000, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY])),
     ...(random.chance(0.5) ? [runCaller("brief", random.pick([0, 3000]))] : []),
