@@ -114,7 +114,9 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
       // While the page is visible, the lease lasts 15 s and renews every 5 s.
       for (let passedMs = 0; passedMs < 24_000; passedMs += 6000) {
         const before = await untilMs();
-        const answered = page.waitForResponse((response) => response.url().endsWith("/v1/leases/extend"));
+        const answered = page.waitForResponse((response) =>
+          new URL(response.url()).pathname.endsWith("/v1/leases/extend"),
+        );
         await page.clock.fastForward(6000);
         // Let the page read the response before advancing its clock again.
         await (await answered).finished();

@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { systemClock } from "../../packages/sdk/core/clock.ts";
 import type { AcquireOptions, Lease } from "../../packages/sdk/core/index.ts";
 import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
-import { clientOf, dropRequest, type Instance, useVirtualService } from "./virtual-service.ts";
+import { clientOf, dropRequest, type Instance, isExtension, useVirtualService } from "./virtual-service.ts";
 
 const { startInstance } = useVirtualService();
 const NAMES = ["a", "b", "c"];
@@ -147,7 +147,7 @@ describe("acquireAll, after a grant that's slow enough to need extending", () =>
     const delayedRequests: Request[] = [];
     const lease = await acquireWithSlowGrant({}, startOutage, (request) => {
       const isDown = Date.now() < outageEndsAt;
-      if (isDown && request.url.endsWith("/extend")) delayedRequests.push(request);
+      if (isDown && isExtension(request)) delayedRequests.push(request);
       return isDown;
     });
 

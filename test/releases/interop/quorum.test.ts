@@ -1,4 +1,6 @@
 import { describe, expect, it, vi } from "vitest";
+import { mutex, UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
+import { storeConnection } from "../../../packages/sdk/core/commands/store-connection.ts";
 import type { Locks, QuorumOptions, QuorumStore, Store } from "../../../packages/sdk/core/index.ts";
 import { describeQuorum, type QuorumFixture } from "../../core/quorum/support/quorum-fixture.ts";
 import { TOKEN } from "../../support/fixture.ts";
@@ -68,6 +70,26 @@ describeQuorum("a quorum shared between two Holdfast versions", 3, (f) => {
       }, patient);
     }, 60_000);
   });
+
+  it.each(releases.filter(({ name }) => Number(name.split(" ")[1]) >= 16))(
+    "a cancel from release $name spares votes that the current version has extended",
+    async (release) => {
+      const [name, namespace] = [f.name(), `extended-${release.name}`.replaceAll(" ", "-")];
+      await release.core.foundQuorum(storesOf(release, f), { namespace, nodeTimeoutMs: 10_000 });
+      const [before, after] = [clientOf(release, f, namespace), clientOf(currentVersion, f, namespace)];
+      const lease = await after.locks.acquire(name, { attemptId: "order-42" });
+      await lease.extend();
+      const claim = { attempt: "order-42", owner: lease.owner };
+      await storeConnection(before.store, namespace).commands.takeBack(
+        [mutex(name)],
+        claim,
+        UNQUEUED_TERMS,
+        {},
+      );
+      expect(await before.locks.tryAcquire(name)).toBeNull();
+      expect(await before.locks.adopt(lease.toJSON()).release()).toBe("released");
+    },
+  );
 
   it.each(releases)(
     "the lock has one holder at a time while release $name and the current version compete",

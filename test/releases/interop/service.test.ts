@@ -169,6 +169,16 @@ onRealEngine("a client and a lock service with different versions", (f) => {
       expect(await permit.release()).toBe("released");
     });
 
+    it("the client can merge the grants of an acquireAll that waited", async () => {
+      const locks = clientOf(client, service);
+      const [free, busy] = [f.name(), f.name()];
+      const holder = await locks.acquire(busy);
+      const waiting = locks.acquireAll([free, busy], { waitMs: 15_000 });
+      await eventually(async () => (await locks.inspect(busy)).waiting, 1);
+      await holder.release();
+      expect(await (await waiting).release()).toBe("released");
+    });
+
     it("the client can count down a latch, list locks, and force-release a lock", async () => {
       const locks = clientOf(client, service);
       const name = f.name();

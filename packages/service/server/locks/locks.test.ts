@@ -42,6 +42,16 @@ test("minFence raises the fencing token of the current and next lease, but never
   expect((await post(`${path}/acquire`, { waitMs: 0 })).json.lease.fence).toBeGreaterThan(raised);
 });
 
+test("maxFence only extends a lease whose token is at most that value", async () => {
+  const { name, path } = newLock();
+  const { owner, attemptId, fence } = (await post(`${path}/acquire`, { waitMs: 0 })).json.lease;
+  const extend = (maxFence: number | string) =>
+    post(`/v1/leases/extend?maxFence=${maxFence}`, { leases: [{ name, owner, attemptId, ttlMs: 60_000 }] });
+  expect((await extend(fence - 1)).json.remainingMs).toEqual([0]);
+  expect((await extend(fence)).json.remainingMs[0]).toBeGreaterThan(30_000);
+  for (const invalid of ["", "high", -1, 0.5]) expectProblem(await extend(invalid), 422, "invalid-argument");
+});
+
 test("the owner token extends and releases a lease, and release returns released, expired, or lost", async () => {
   const { path } = newLock();
   const acquired = async (body: object = {}) =>

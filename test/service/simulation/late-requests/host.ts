@@ -14,6 +14,15 @@ export interface FaultListener {
   onOutage(forMs: number): void;
 }
 
+export interface FaultOdds {
+  /** The chance that a grant or another reply starts an outage. Each host picks one pair. */
+  readonly outageChances: readonly { readonly grant: number; readonly other: number }[];
+  /** How many outages lose their first replies, for each outage that delays them. */
+  readonly lostPerSlowReply: number;
+  /** An outage delays this many requests and drops the rest, most of which are identical retries. */
+  readonly maxDelayedRequests: number;
+}
+
 export interface HostLink extends Link {
   disconnect(forMs: number): void;
 }
@@ -52,28 +61,19 @@ export class Host {
   readonly #random: Random;
   readonly #listener: FaultListener;
   readonly #ttlMs: number;
-  readonly #maxDelayedRequests: number;
-  readonly #outageChance: { readonly grant: number; readonly other: number };
+  readonly #odds: FaultOdds;
+  readonly #outageChance: FaultOdds["outageChances"][number];
   #outagesLeft: number;
   #outage: Outage | undefined;
   #resumesAt = 0;
 
-  constructor(
-    random: Random,
-    listener: FaultListener,
-    outageCount: number,
-    ttlMs: number,
-    maxDelayedRequests: number,
-  ) {
+  constructor(random: Random, listener: FaultListener, outageCount: number, ttlMs: number, odds: FaultOdds) {
     this.#random = random;
     this.#listener = listener;
     this.#outagesLeft = outageCount;
     this.#ttlMs = ttlMs;
-    this.#maxDelayedRequests = maxDelayedRequests;
-    this.#outageChance = random.pick([
-      { grant: 0.9, other: 0.02 },
-      { grant: 0.2, other: 0.2 },
-    ]);
+    this.#odds = odds;
+    this.#outageChance = random.pick(odds.outageChances);
   }
 
   /** @param downForMs - The link starts out disconnected for this long. */
@@ -89,7 +89,7 @@ export class Host {
   async #deliver(linkIndex: number, handle: () => Promise<Response>): Promise<Response> {
     const earlierOutage = this.#outageOn(linkIndex);
     if (earlierOutage && Date.now() >= earlierOutage.blocksAt) {
-      if (earlierOutage.delayedCount++ < this.#maxDelayedRequests)
+      if (earlierOutage.delayedCount++ < this.#odds.maxDelayedRequests)
         void this.#deliverLate(earlierOutage, handle);
       throw new TypeError("fetch failed");
     }
@@ -125,11 +125,12 @@ export class Host {
     const [random, now] = [this.#random, Date.now()];
     if (now < (this.#outage?.endsAt ?? 0) || this.#outagesLeft-- <= 0) return;
     const forMs = random.pick([random.magnitude(1000, 20_000), this.#ttlMs + random.between(2000, 80_000)]);
+    const lostReplies = Array.from({ length: this.#odds.lostPerSlowReply }, () => undefined);
     this.#outage = {
       blocksAt: now + random.magnitude(50, 1000),
       endsAt: now + forMs,
       // A grant that's this slow is extended before the caller gets it.
-      replyDelayMs: random.pick([undefined, 1000 + this.#ttlMs * random.between(0.06, 0.12)]),
+      replyDelayMs: random.pick([...lostReplies, 1000 + this.#ttlMs * random.between(0.06, 0.12)]),
       sparedLink: random.chance(0.3) ? random.whole(1, 3) : undefined,
       flushesAt: random.chance(0.7) ? now + random.magnitude(forMs, MAX_DELAY_MS) : undefined,
       delayedCount: 0,

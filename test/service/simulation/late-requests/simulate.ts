@@ -84,7 +84,7 @@ async function runRound(
       faultListener,
       faultyHosts.includes(label) ? outageCount : 0,
       ttlMs,
-      round.maxDelayedRequests,
+      round,
     );
   // If the last node misses the vote, the lease has a bare majority.
   const pickLastNodeDownMs = () => (route.nodeCount > 0 ? random.pick([0, random.between(2000, 8000)]) : 0);

@@ -67,6 +67,11 @@ class OperationGenerator {
     }
   }
 
+  /** Returns a holder's token, or the one just below it. */
+  #pickFence(holders: readonly { readonly fence: number }[]): number | undefined {
+    return holders.length > 0 ? this.#random.pick(holders).fence - this.#random.whole(0, 1) : undefined;
+  }
+
   /** Returns `undefined` if no caller can make the chosen move. */
   #generate(state: LockSequenceState, name: string): LockOperation | undefined {
     const random = this.#random;
@@ -92,6 +97,7 @@ class OperationGenerator {
       [1, () => holder && moves.acquire(withWrongOwner(holder), "try", 0)],
       [12, () => actor && moves.release(actor)],
       [4, () => actor && moves.extend(actor, this.#requests.ttlMs())],
+      [1, () => actor && moves.extend(actor, this.#requests.ttlMs(), undefined, this.#pickFence(holders))],
       [3, () => attemptToCancel && moves.cancel(attemptToCancel)],
       [weightFor("mutex", 1), () => actor && moves.extend(actor, 10, now * 1000 + random.whole(-5, 500))],
       [

@@ -61,10 +61,16 @@ export function acquire(attempt: Attempt, mode: AcquireMode, maxWaiters: number)
   );
 }
 
-export function extend({ names, claim }: Attempt, ttlMs: number, minFence?: number): LockOperation {
-  const leases = names.map((name) => ({ name, ...claim, ttlMs, minFence }));
+export function extend(
+  { names, claim }: Attempt,
+  ttlMs: number,
+  minFence?: number,
+  maxFence?: number,
+): LockOperation {
+  const leases = names.map((name) => ({ name, ...claim, ttlMs, minFence, maxFence }));
+  const limits = `${minFence ? `, to the token ${minFence}` : ""}${maxFence ? `, up to the token ${maxFence}` : ""}`;
   return request(
-    `${claim.attempt} extends for ${ttlMs} ms as ${claim.owner}${minFence ? `, to the token ${minFence}` : ""}`,
+    `${claim.attempt} extends for ${ttlMs} ms as ${claim.owner}${limits}`,
     names,
     claim.attempt,
     (state) => state.send((commands) => commands.extend(leases, {})),
