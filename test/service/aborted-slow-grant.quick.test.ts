@@ -62,15 +62,18 @@ describe("a call that's aborted while it extends a slow grant", () => {
     },
   );
 
-  it("P1 doesn't end a retry's lease when its client closes", async () => {
-    const service = await startInstance("a quorum");
-    const { signal, "the client": client } = abortDuringExtension(service);
-    await expect(client.acquire("a", { attemptId: ATTEMPT_ID, signal, ttlMs })).rejects.toThrow();
-    await sleep(500);
-    await clientOf(service).acquire("a", { attemptId: ATTEMPT_ID });
-    await client.close();
-    expect(await connect().locks.tryAcquire("a")).toBeNull();
-  });
+  it.each([{ names: ["a"] }, { names: ["a", "b"] }])(
+    "P1 leaves $names to a retry with its own ID, even when its client closes",
+    async ({ names }) => {
+      const service = await startInstance("a quorum");
+      const { signal, "the client": client } = abortDuringExtension(service);
+      await expect(client.acquireAll(names, { attemptId: ATTEMPT_ID, signal, ttlMs })).rejects.toThrow();
+      await sleep(500);
+      await clientOf(service).acquireAll(names, { attemptId: ATTEMPT_ID });
+      await client.close();
+      expect(await connect().locks.tryAcquire("a")).toBeNull();
+    },
+  );
 
   it.each([
     ["P1 spares a retry's lease", true],

@@ -88,6 +88,21 @@ it("acquire discards a grant that arrives after pagehide and retries with a new 
   expect((await taking).fence).toBe(2);
 });
 
+it("pagehide withdraws the grant of a call that failed, instead of releasing it", async () => {
+  const controller = new AbortController();
+  // The lease is shorter than requested, so the call extends it.
+  const taking = clientOf().acquire("a", { ttlMs: 60_000, attemptId: "order-42", signal: controller.signal });
+  await until(1);
+  sent[0]?.answer(lease(ownerOf(sent[0])));
+  await until(2);
+  controller.abort();
+  await expect(taking).rejects.toMatchObject({ name: "AbortError" });
+  await until(3);
+  leave();
+  expect(sent.slice(3)).toMatchObject([{ path: "/v1/locks/a/withdraw", keepalive: true }]);
+  for (const withdrawal of sent.slice(2)) withdrawal.answer({}, 204);
+});
+
 it("a waiter stops polling with its old attempt ID after pagehide", async () => {
   const client = clientOf();
   const taking = client.acquire("a", { waitMs: 60_000, claimMs: 100 });

@@ -28,7 +28,7 @@ export interface Waiter {
 /** A caller that holds a lock. */
 export interface Holder extends Omit<Waiter, "position" | "gone"> {
   readonly fence: number;
-  /** When the lease was last extended, if ever. */
+  /** When the lease was last extended, if ever. On a quorum, a retried acquisition also sets it. */
   readonly renewedAt?: number | undefined;
   readonly expiresAt: number;
 }
