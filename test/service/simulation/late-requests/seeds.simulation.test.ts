@@ -49,8 +49,8 @@ it.each([
   { seed: 8, fault: "an extend request goes unanswered after a node loses its data" },
   { seed: 9, fault: "a failed request's withdrawals arrive late" },
   { seed: 19, fault: "a failed request's withdrawals arrive late" },
-  { seed: 97, fault: "a failed request's cancel arrives after a retry with its ID has the lease" },
-  { seed: 177, fault: "a failed request's cancel arrives after a retry with its ID has the lease" },
+  { seed: 97, fault: "a cancel arrives after an own-ID retry" },
+  { seed: 177, fault: "a cancel arrives after an own-ID retry" },
 ])("P1 has one holder if $fault (seed $seed)", { timeout: 240_000 }, async ({ seed }) => {
   const { violations, grantCount } = await simulate({ usesService: true, nodeCount: 3 }, seed);
   expect(violations).toEqual([]);
