@@ -742,6 +742,9 @@ importers:
       typescript-api:
         specifier: 'catalog:'
         version: typescript@5.9.3
+      upstash-redis-newest:
+        specifier: npm:@upstash/redis@1.41.1
+        version: '@upstash/redis@1.41.1'
       upstash-redis-oldest:
         specifier: npm:@upstash/redis@1.34.5
         version: '@upstash/redis@1.34.5'
@@ -2388,6 +2391,9 @@ packages:
 
   '@upstash/redis@1.39.0':
     resolution: {integrity: sha512-VwkpYTdxSfjSulQS5h16NHtg/1UEheBfvez2AeGKinAujOoGXhXCcohQRzsQ/d2g/XzbjzTVGhG8Ds8uOI0Mxg==}
+
+  '@upstash/redis@1.41.1':
+    resolution: {integrity: sha512-HT5ixMRbylOM058GETYbh1DKV0Q5qL5bRf7YpOzpp3VR2YZNoYqsWznPvFWNFQEBTPcGANWoCDvA1+M2f6ub4w==}
 
   '@vercel/oidc@3.2.0':
     resolution: {integrity: sha512-UycprH3T6n3jH0k44NHMa7pnFHGu/N05MjojYr+Mc6I7obkoLIJujSWwin1pCvdy/eOxrI/l3uDLQsmcrOb4ug==}
@@ -6130,6 +6136,10 @@ snapshots:
       crypto-js: 4.2.0
 
   '@upstash/redis@1.39.0':
+    dependencies:
+      uncrypto: 0.1.3
+
+  '@upstash/redis@1.41.1':
     dependencies:
       uncrypto: 0.1.3
 

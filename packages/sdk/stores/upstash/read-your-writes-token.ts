@@ -19,3 +19,20 @@ export function sendsSyncToken({ readYourWrites }: SyncTokenRequester): boolean 
 export function applySyncToken({ readYourWrites, upstashSyncToken, headers }: SyncTokenRequester): void {
   if (readYourWrites && upstashSyncToken && headers) headers["upstash-sync-token"] = upstashSyncToken;
 }
+
+/**
+ * Keeps the client's latest sync token when a request is aborted. Since 1.35.1, the client makes up a response without
+ * headers for that request, and stores its token as "". Restoring the token afterward would be too late for a read that
+ * starts in between, so this ignores the assignment.
+ */
+export function preserveSyncToken(requester: SyncTokenRequester): void {
+  let token = requester.upstashSyncToken;
+  Reflect.defineProperty(requester, "upstashSyncToken", {
+    get: () => token,
+    set(newToken?: string) {
+      if (newToken !== "") token = newToken;
+      // An aborted request has no response after which to apply a token that the app received in the meantime.
+      applySyncToken(requester);
+    },
+  });
+}

@@ -18,7 +18,12 @@ import {
 } from "../../core/store/index.ts";
 import { notConfiguredError } from "../../core/store/missing-config-errors.ts";
 import { redactToken, withExplanation } from "../../core/store/redact-secrets.ts";
-import { applySyncToken, type SyncTokenRequester, sendsSyncToken } from "./read-your-writes-token.ts";
+import {
+  applySyncToken,
+  preserveSyncToken,
+  type SyncTokenRequester,
+  sendsSyncToken,
+} from "./read-your-writes-token.ts";
 import { createStatusFinder, type FindStatus, type RestEndpoint } from "./recover-http-status.ts";
 
 /** Timeout, retry, and replica acknowledgment options. The client's own retries count toward the timeout. */
@@ -30,7 +35,8 @@ export type UpstashStoreOptions = StoreTiming;
  * URL and token. With a custom requester (`new Redis({ request })`), they poll instead.
  *
  * Unless you set `readYourWrites: false`, a holder that reads through this client sees the previous holder's writes,
- * even from a replica. To guarantee this, waiters confirm even short leases, which costs a round trip.
+ * even from a replica. To guarantee this, waiters confirm even short leases, which costs a round trip. The client also
+ * stops clearing its sync token after an aborted request.
  *
  * The client's errors omit the HTTP status. After an unrecognized error from a proxy, the store sends a `PING` directly
  * to the client's URL to find out whether the server is down.
@@ -59,6 +65,7 @@ export function upstashStore(redis: UpstashRedis, options: UpstashStoreOptions =
     },
     options,
   );
+  if (requester.readYourWrites && isHttpClient(requester)) preserveSyncToken(requester);
   return sendsSyncToken(requester) ? { ...store, syncsReads: true } : store;
 }
 
@@ -162,6 +169,11 @@ interface HttpClient {
   readonly baseUrl?: string;
   readonly hasCredentials?: boolean;
   readonly options?: { readonly backend?: string };
+}
+
+/** Whether this is the package's own requester, and not a custom one. */
+function isHttpClient(requester: UpstashRequester): boolean {
+  return "hasCredentials" in requester;
 }
 
 function describeServer(requester: UpstashRequester): Pick<Transport, "host" | "traits"> {
