@@ -8,8 +8,10 @@ import {
   RELEASE_DEPENDENCIES_DIR,
   releaseEntryPoints,
 } from "../../support/build-releases.ts";
+import { BASELINE } from "../commits.ts";
 
 const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
+const BUILD_RELEASES = "test/support/build-releases.ts";
 
 /** Excluded test folders and files, grouped by reason. Includes the names they had in every release. */
 const LEFT_OUT: Readonly<Record<string, readonly string[]>> = {
@@ -56,7 +58,7 @@ type WhyLeftOut = (test: string) => string | undefined;
 
 /**
  * Copies a release into a folder and makes each module under `packages` re-export its current version. The tests,
- * helpers, and configuration are unchanged. Returns a function that gives the reason a test file is excluded, or
+ * most helpers, and configuration are unchanged. Returns a function that gives the reason a test file is excluded, or
  * `undefined` if it can run.
  */
 export async function checkOutTests(commit: string, folder: string): Promise<WhyLeftOut> {
@@ -72,6 +74,8 @@ export async function checkOutTests(commit: string, folder: string): Promise<Why
   writeFileSync(join(folder, "test/support/prepare-group.ts"), "export default () => {};\n");
   // The original would install the release's dependencies over the current ones.
   writeFileSync(join(folder, "scripts/setup.mjs"), "");
+  // The copy has no Git history, so the original couldn't build earlier releases. Older originals have other exports.
+  if (commit === BASELINE) passOn(join(folder, BUILD_RELEASES), join(ROOT, BUILD_RELEASES));
   rmSync(join(folder, "node_modules"));
   symlinkSync(RELEASE_DEPENDENCIES_DIR, join(folder, "packages/node_modules"));
   for (const owner of [".", "test", ...globSync(["test/runtimes/", "{apps,examples}/*/"], { cwd: folder })]) {
