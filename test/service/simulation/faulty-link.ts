@@ -1,4 +1,5 @@
 import type { Random } from "../../../packages/dev/testing/simulation/index.ts";
+import { combineSignals } from "../../../packages/sdk/core/abort-signals.ts";
 import { sleep } from "../../core/fail-open/outage-and-outcome-helpers.ts";
 
 export const FAULTS = [
@@ -38,7 +39,8 @@ export class FaultyLink {
 
   /** @param handle - The server. Its signal aborts when the connection closes. */
   send(init: RequestInit | undefined, handle: (signal: AbortSignal) => Promise<Response>): Promise<Response> {
-    const signal = AbortSignal.any([this.#connections.signal, ...(init?.signal ? [init.signal] : [])]);
+    // Node never collects an `AbortSignal.any` signal that has a listener, so a long search would run out of memory.
+    const { signal } = combineSignals(this.#connections.signal, init?.signal ?? undefined);
     return new Promise((resolve, reject) => {
       signal.throwIfAborted();
       signal.addEventListener("abort", () => reject(signal.reason));
