@@ -22,8 +22,8 @@ export interface LeaseCommands {
   /**
    * Extends leases and returns each one's remaining milliseconds: 0 if it's no longer held, or -1 if unknown. If this
    * takes multiple requests, call `onSend` only for the first, so no lease is trusted for too long. `minFence` raises a
-   * lease's fencing token, so separately acquired locks can share a token. A lease whose token exceeds `maxFence` is
-   * a later grant, so it counts as not held.
+   * lease's fencing token, so separately acquired locks can share a token. A lease whose token exceeds `maxFence`
+   * counts as not held.
    */
   extend(
     leases: readonly (Claim & {
@@ -45,8 +45,7 @@ export interface LeaseCommands {
   ): Promise<boolean>;
   /**
    * Cancels an attempt: releases anything it acquired, removes it from the queue, and blocks its late requests. All
-   * targets must be the same kind, and `terms` must match the `acquire` call. On a quorum, only `release` ends a lease
-   * that has been extended.
+   * targets must be the same kind, and `terms` must match the `acquire` call.
    */
   takeBack(targets: readonly Target[], claim: Claim, terms: AttemptTerms, options: RunOptions): Promise<void>;
 }

@@ -35,8 +35,7 @@ export type UpstashStoreOptions = StoreTiming;
  * URL and token. With a custom requester (`new Redis({ request })`), they poll instead.
  *
  * Unless you set `readYourWrites: false`, a holder that reads through this client sees the previous holder's writes,
- * even from a replica. To guarantee this, waiters confirm even short leases, which costs a round trip. The client also
- * stops clearing its sync token after an aborted request.
+ * even from a replica. To guarantee this, waiters confirm even short leases, which costs a round trip.
  *
  * The client's errors omit the HTTP status. After an unrecognized error from a proxy, the store sends a `PING` directly
  * to the client's URL to find out whether the server is down.
