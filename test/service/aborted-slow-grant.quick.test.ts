@@ -99,4 +99,38 @@ describe("a call that's aborted while it extends a slow grant", () => {
     await client.close();
     expect((await clientOf(service).inspect("a")).held).toBe(isRetried);
   });
+
+  it.each(["one database", "a quorum"] as const)(
+    "P1 spares a retry's lease on %s if its client closes during the extension",
+    async (store) => {
+      const service = await startInstance(store);
+      const lateRequests: Request[] = [];
+      let hasGrant = false;
+      const client = clientOf({
+        async fetch(request) {
+          if (isExtension(request)) client.close().catch(() => {});
+          else if (hasGrant) lateRequests.push(request);
+          if (hasGrant) return dropRequest();
+          hasGrant = true;
+          return (await Promise.all([service.fetch(request), sleep(SLOW_REPLY_MS)]))[0];
+        },
+      });
+      await expect(client.acquire("a", { attemptId: ATTEMPT_ID, ttlMs })).rejects.toThrow();
+      await clientOf(service).acquire("a", { attemptId: ATTEMPT_ID });
+      await sleep(500);
+      expect(lateRequests).not.toEqual([]);
+      for (const request of lateRequests.splice(0)) await service.fetch(request);
+      expect(await clientOf(service).tryAcquire("a")).toBeNull();
+    },
+  );
+
+  it("frees the locks of many calls whose releases are batched", async () => {
+    const { signal, "a wrapper that forwards only run": locks } = abortDuringExtension(
+      await startInstance("a quorum"),
+    );
+    const names = Array.from({ length: 20 }, (_, i) => `lock-${i}`);
+    await Promise.all(names.map((name) => expect(locks.acquire(name, { signal, ttlMs })).rejects.toThrow()));
+    await sleep(1000);
+    for (const name of names) expect((await connect().locks.inspect(name)).held).toBe(false);
+  });
 });

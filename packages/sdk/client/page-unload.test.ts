@@ -88,20 +88,43 @@ it("acquire discards a grant that arrives after pagehide and retries with a new 
   expect((await taking).fence).toBe(2);
 });
 
-it("pagehide withdraws the grant of a call that failed, instead of releasing it", async () => {
+it.each([
+  ["withdraws", "its own ID", { attemptId: "order-42" }, "/v1/locks/a/withdraw"],
+  ["releases", "a generated ID", {}, "/v1/leases/release"],
+])("pagehide %s a grant that a call with %s is still extending", async (_, __, options, path) => {
   const controller = new AbortController();
   // The lease is shorter than requested, so the call extends it.
-  const taking = clientOf().acquire("a", { ttlMs: 60_000, attemptId: "order-42", signal: controller.signal });
+  const taking = clientOf().acquire("a", { ...options, ttlMs: 60_000, signal: controller.signal });
   await until(1);
-  sent[0]?.answer(lease(ownerOf(sent[0])));
+  sent[0]?.answer(lease(`${ownerOf(sent[0])}.try00001`));
   await until(2);
+  leave();
+  expect(sent.slice(2)).toMatchObject([{ path, keepalive: true }]);
   controller.abort();
   await expect(taking).rejects.toMatchObject({ name: "AbortError" });
-  await until(3);
-  leave();
-  expect(sent.slice(3)).toMatchObject([{ path: "/v1/locks/a/withdraw", keepalive: true }]);
-  for (const withdrawal of sent.slice(2)) withdrawal.answer({}, 204);
+  await until(4);
+  for (const cleanup of sent.slice(2))
+    cleanup.answer({ outcome: "released" }, path.endsWith("/release") ? 200 : 204);
 });
+
+it.each(["pagehide", "releaseAll"])(
+  "P1 acquire discards a slow grant that %s released, even if its extension succeeded",
+  async (cause) => {
+    const client = clientOf();
+    const taking = client.acquire("a", { ttlMs: 60_000, waitMs: 0 });
+    await until(1);
+    sent[0]?.answer(lease(ownerOf(sent[0])));
+    await until(2);
+    if (cause === "pagehide") leave();
+    else void client.releaseAll();
+    await until(3);
+    sent[2]?.answer({ outcome: "released" });
+    sent[1]?.answer({ remainingMs: [60_000] });
+    await expect(taking).rejects.toMatchObject({ code: "unavailable" });
+    await until(4);
+    sent[3]?.answer({}, 204);
+  },
+);
 
 it("a waiter stops polling with its old attempt ID after pagehide", async () => {
   const client = clientOf();

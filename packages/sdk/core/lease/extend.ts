@@ -1,4 +1,5 @@
 import { type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
+import type { Claim } from "../commands/acquire-attempt-fields.ts";
 import type { LeasesToExtend, StoreLeaseCommands } from "../commands/lease-commands.ts";
 import { HoldfastError } from "../errors.ts";
 import type { Emit } from "../events.ts";
@@ -12,6 +13,11 @@ export type LeaseManagerCommands = StoreLeaseCommands & {
   readonly convert?: SendModeConversion;
   /** Called when renewal starts, for transports that can keep renewing while this thread is blocked. */
   readonly onRenewal?: ((lease: LeaseState) => void) | undefined;
+  /**
+   * Called before a call with its own attempt ID extends a slow grant. If that fails, a retry may get the lease, so a
+   * transport that releases its grants when it closes must withdraw this one instead.
+   */
+  readonly onUnreceivedGrant?: (name: string, claim: Claim) => void;
 };
 
 export interface ExtendContext {

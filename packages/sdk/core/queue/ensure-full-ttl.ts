@@ -16,6 +16,8 @@ export interface LeaseGrant {
 interface GrantReply {
   readonly names: readonly string[];
   readonly claim: Claim;
+  /** Set if the caller chose the attempt ID. */
+  readonly attemptId: string | undefined;
   readonly ttlMs: number;
   readonly fence: number;
   readonly sentAt: Instant;
@@ -42,13 +44,14 @@ export async function ensureFullTtl(
   runOptions: RunOptions,
 ): Promise<Deadline> {
   const { clock, commands } = context;
-  const { names, claim, ttlMs, fence } = reply;
+  const { names, claim, attemptId, ttlMs, fence } = reply;
   const [name = ""] = names;
   const toDeadline = ({ sentAt, remainingMs }: ExtendReply): Deadline => ({
     from: sentAt,
     ms: leaseValidityMs(Math.min(remainingMs, ttlMs)),
   });
   async function extend(maxFence?: number): Promise<Deadline> {
+    if (attemptId !== undefined) for (const name of names) commands.onUnreceivedGrant?.(name, claim);
     const leasesToExtend = names.map((name) => ({ name, ...claim, ttlMs, maxFence }));
     const extendReply = combineExtendReplies(await extendLocks(context, leasesToExtend, runOptions));
     if (extendReply.error !== undefined) throw extendReply.error;
@@ -59,7 +62,8 @@ export async function ensureFullTtl(
   const wasReplyDelayed = elapsedMs(clock, reply.sentAt) > typicalGrantDelayMs(ttlMs);
   if (wasReplyDelayed || reply.remainingMs < ttlMs * NEAR_FULL_TTL_FRACTION) {
     // A slow node may have voted for this same grant with a higher token, and the bound would reject that vote. So a
-    // quorum only gets the bound once the grant may have expired, which can happen during the first extension.
+    // quorum only gets the bound once the grant may have expired, which can happen during the first extension. Until
+    // then, only a force release can end the grant unnoticed.
     const needsBound = () => !isQuorumLease(commands, claim.owner) || msUntil(clock, toDeadline(reply)) <= 0;
     if (!needsBound()) deadline = await extend();
     if (needsBound()) deadline = await extend(fence);
