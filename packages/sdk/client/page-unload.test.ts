@@ -296,5 +296,5 @@ it("the client remembers only the 10,000 most recent attempts that it released",
   const claims = Array.from({ length: 10_001 }, (_, i) => ({ attempt: `attempt-${i}`, owner: "owner" }));
   for (const claim of claims) attempts.granted("name", claim, 1, 30_000);
   attempts.abandon();
-  expect(claims.filter((claim) => !attempts.isReleased(claim))).toEqual(claims.slice(0, 1));
+  expect(claims.filter((claim) => !attempts.isReleased("name", claim))).toEqual(claims.slice(0, 1));
 });

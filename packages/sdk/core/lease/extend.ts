@@ -13,11 +13,8 @@ export type LeaseManagerCommands = StoreLeaseCommands & {
   readonly convert?: SendModeConversion;
   /** Called when renewal starts, for transports that can keep renewing while this thread is blocked. */
   readonly onRenewal?: ((lease: LeaseState) => void) | undefined;
-  /**
-   * Called before a call with its own attempt ID extends a slow grant. If that fails, a retry may get the lease, so a
-   * transport that releases its grants when it closes must withdraw this one instead.
-   */
-  readonly onUnreceivedGrant?: (name: string, claim: Claim) => void;
+  /** See `acceptGrant`. Returns false if the transport has already given the grant up. */
+  readonly onAccept?: (name: string, claim: Claim) => boolean;
 };
 
 export interface ExtendContext {

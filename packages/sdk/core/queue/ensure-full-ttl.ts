@@ -16,8 +16,6 @@ export interface LeaseGrant {
 interface GrantReply {
   readonly names: readonly string[];
   readonly claim: Claim;
-  /** Set if the caller chose the attempt ID. */
-  readonly attemptId: string | undefined;
   readonly ttlMs: number;
   readonly fence: number;
   readonly sentAt: Instant;
@@ -44,14 +42,13 @@ export async function ensureFullTtl(
   runOptions: RunOptions,
 ): Promise<Deadline> {
   const { clock, commands } = context;
-  const { names, claim, attemptId, ttlMs, fence } = reply;
+  const { names, claim, ttlMs, fence } = reply;
   const [name = ""] = names;
   const toDeadline = ({ sentAt, remainingMs }: ExtendReply): Deadline => ({
     from: sentAt,
     ms: leaseValidityMs(Math.min(remainingMs, ttlMs)),
   });
   async function extend(maxFence?: number): Promise<Deadline> {
-    if (attemptId !== undefined) for (const name of names) commands.onUnreceivedGrant?.(name, claim);
     const leasesToExtend = names.map((name) => ({ name, ...claim, ttlMs, maxFence }));
     const extendReply = combineExtendReplies(await extendLocks(context, leasesToExtend, runOptions));
     if (extendReply.error !== undefined) throw extendReply.error;
