@@ -82,3 +82,34 @@ it("releases a lease on close, although another call with its ID failed to exten
   await client.close();
   expect((await clientOf(service).inspect("a")).held).toBe(false);
 });
+
+it.each([
+  ["a prompt", 0],
+  ["a slow", 1200],
+])(
+  "keeps %s retry's lease until close, although the first call's withdrawal ends later",
+  async (_, delayMs) => {
+    const service = await startInstance("one database");
+    let isDown = true;
+    let isAdopted = false;
+    const client = clientOf({
+      async fetch(request) {
+        if (request.url.endsWith("/withdraw") && !isAdopted) return dropRequest();
+        const response = await service.fetch(request);
+        if (isDown) return dropRequest();
+        if (request.url.endsWith("/withdraw")) return sleep(delayMs / 2).then(() => response);
+        await sleep(delayMs);
+        isAdopted = true;
+        return response;
+      },
+    });
+    const options = { attemptId: "order-42", ttlMs: 10_000 };
+    await expect(client.tryAcquire("a", options)).rejects.toMatchObject({ code: "unavailable" });
+    isDown = false;
+    expect(await client.tryAcquire("a", options)).not.toBeNull();
+    await sleep(5000);
+    expect((await clientOf(service).inspect("a")).held).toBe(true);
+    await client.close();
+    expect((await clientOf(service).inspect("a")).held).toBe(false);
+  },
+);
