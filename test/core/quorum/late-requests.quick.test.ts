@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
+import { mutex, UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
 import { storeConnection } from "../../../packages/sdk/core/commands/index.ts";
 import { createLocks, HoldfastError, quorumStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { sleep } from "../fail-open/outage-and-outcome-helpers.ts";
@@ -172,4 +172,33 @@ it("keeps a waiter's own attempt ID on one database if its grant can't be extend
   const lease = await createLocks({ store: { ...store, run } }).acquire("a", { attemptId: "order-42" });
   expect(extendCount).toBe(1);
   expect(await lease.release()).toBe("released");
+});
+
+it("P2 gives a delayed vote a higher token than an earlier lease, after a cancel has recreated the record", async () => {
+  const delayMs = 120_000;
+  const delayedStores = connect().stores.map(
+    (node): Store => ({
+      run: (script, keys, args) =>
+        sleep(script.name === "vote" ? delayMs : 0).then(() => node.run(script, keys, args)),
+    }),
+  );
+  const target = mutex("a");
+  const terms = { ...UNQUEUED_TERMS, ttlMs: 5000 };
+  const { commands } = storeConnection(quorumStore(delayedStores), "holdfast");
+  const delayedGrant = commands.acquire(
+    target,
+    { attempt: "delayed", owner: "delayed" },
+    terms,
+    "wait",
+    0,
+    {},
+  );
+  await sleep(1000);
+  const earlier = await connect().locks.acquire("a", { ttlMs: 1000 });
+  await sleep(delayMs - 5000);
+  expect(await databases[0]?.command("EXISTS", "holdfast:{a}")).toBe(0);
+  await commands.takeBack([target], { attempt: "canceled", owner: "canceled" }, terms, {});
+
+  const { fence = 0 } = (await delayedGrant) as { fence?: number };
+  expect(fence).toBeGreaterThan(earlier.fence);
 });

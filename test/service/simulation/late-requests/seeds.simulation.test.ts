@@ -33,11 +33,12 @@ describe.each([
 
 // If you change the simulation, search the releases named below for new seeds.
 
-// This seed finds an old token in prerelease 18.
-it("P2 a paused caller gets a new token if a duplicate request has the lock", {
-  timeout: 240_000,
-}, async () => {
-  const { violations, grantCount } = await simulate({ usesService: true, nodeCount: 0 }, 128_045);
+// These seeds find an old token in prerelease 18.
+it.each([
+  { seed: 128_045, usesService: true, nodeCount: 0, fault: "a duplicate request has the lock" },
+  { seed: 500_030, usesService: false, nodeCount: 3, fault: "a cancel has recreated the record" },
+])("P2 a paused caller gets a new token if $fault", { timeout: 240_000 }, async ({ seed, ...route }) => {
+  const { violations, grantCount } = await simulate(route, seed);
   expect(violations).toEqual([]);
   expect(grantCount).toBeGreaterThan(0);
 });
