@@ -18,6 +18,7 @@ export const RELEASE_COMMITS = {
   "prerelease 16": "09f9eefe",
   "prerelease 17": "7b41acec",
   "prerelease 18": "559524b8",
+  "prerelease 19": "4481da2b",
 } as const;
 
 export type ReleaseName = keyof typeof RELEASE_COMMITS;
@@ -42,4 +43,4 @@ export const RELEASES_WITH_NEW_FORMATS: readonly ReleaseName[] = [
  * The commit whose tests the last-release check runs: the last release, or the end of a later series that only reworded
  * messages or test titles, or renamed internals. See docs/maintainers/testing.md before you move it.
  */
-export const BASELINE = "559524b8";
+export const BASELINE = "4481da2b";
