@@ -19,11 +19,18 @@ export async function startService(options: Partial<LockServiceOptions> = {}) {
   const gateway = await startGateway({ port: 0, tokens: REDIS_TOKEN, faults: true });
   const redis = { url: gateway.url, token: REDIS_TOKEN };
   const app = lockService({ redis, operatorKey: KEY, history: false, ...options });
-  const { url, stop } = await serve(getRequestListener(app.fetch));
+  const listener = getRequestListener(app.fetch);
+  const requests: string[] = [];
+  const { url, stop } = await serve((request, response) => {
+    requests.push(`${request.method} ${request.url}`);
+    return listener(request, response);
+  });
   const clients = new Set<Client>();
   return {
     url,
     gateway,
+    /** The method and path of each request that reached the service, including CORS preflights. */
+    requests,
     /** Accesses the same locks directly in the database, bypassing the service. */
     directLocks: createLocks({ store: restStore(redis) }),
     /** Creates a client whose `fetch` supports fault injection. */

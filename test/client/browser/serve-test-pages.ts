@@ -4,7 +4,7 @@ import { bundleApp } from "../../support/bundle-app.ts";
 import { type RunningServer, serve } from "../../support/http-server.ts";
 import { signToken } from "../sign-jwt.ts";
 
-const PAGES = ["tab", "worker", "react", "renewal", "cross-browser", "prerendered"];
+const PAGES = ["tab", "worker", "react", "renewal", "cross-browser", "prerendered", "page-and-worker"];
 
 export interface Site extends RunningServer {
   /** Each page's latest report. */

@@ -59,13 +59,16 @@ export function buildPostRequest(
   body: string,
   signal: AbortSignal,
 ): PostRequest {
-  return { method: "POST", headers, body, signal, redirect: "manual", ...noCacheRequestInit() };
+  return { method: "POST", headers, body, signal, redirect: "manual", ...noCacheRequestInit("POST") };
 }
 
 let memoizedNoCacheInit: { cache?: RequestCache } | undefined;
 
-/** Turns off the `fetch` cache of frameworks such as Next.js, unless the runtime would reject the option. */
-function noCacheRequestInit(): { cache?: RequestCache } {
+/** Bypasses the cache of a browser or a framework such as Next.js, unless the runtime would reject the option. */
+export function noCacheRequestInit(method: string): { cache?: RequestCache } {
+  // Browsers never cache a POST, and "no-store" would make Chromium repeat its CORS preflight every time. Every page
+  // and Web Worker has `crossOriginIsolated`. Servers don't, even if they define `window` for rendering.
+  if (method === "POST" && "crossOriginIsolated" in globalThis) return {};
   // Check only once: in Node, the first access to `Request` is slow.
   memoizedNoCacheInit ??= supportsNoStoreCacheMode() ? { cache: "no-store" } : {};
   return memoizedNoCacheInit;
