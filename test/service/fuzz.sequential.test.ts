@@ -22,9 +22,15 @@ beforeAll(async () => {
   app = lockService(service.options());
   document = (await send(app, "GET", "/openapi.json")).json;
   operations = operationsOf(document);
-  ajv.addSchema(document as object, "api");
+  ajv.addSchema(JSON.parse(JSON.stringify(document), limitTo32Bits), "api");
 });
 clearBeforeRetry(() => service.gateway);
+
+/** Generated clients read an integer into 32 bits unless its format is `int64`. */
+function limitTo32Bits(_key: string, schema: Schema | null): unknown {
+  if (![schema?.type].flat().includes("integer") || schema?.format === "int64") return schema;
+  return { ...schema, exclusiveMaximum: 2 ** 31 };
+}
 
 const validators = new Map<object, ValidateFunction>();
 
@@ -32,7 +38,8 @@ const validators = new Map<object, ValidateFunction>();
 function faults(schema: object, value: unknown): string {
   // References point into the document.
   const validate =
-    validators.get(schema) ?? ajv.compile(JSON.parse(JSON.stringify(schema).replaceAll('"#/', '"api#/')));
+    validators.get(schema) ??
+    ajv.compile(JSON.parse(JSON.stringify(schema).replaceAll('"#/', '"api#/'), limitTo32Bits));
   validators.set(schema, validate);
   return validate(value) ? "" : ajv.errorsText(validate.errors);
 }

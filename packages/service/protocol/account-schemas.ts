@@ -1,6 +1,7 @@
 import { z } from "@hono/zod-openapi";
 import {
   durationMsSchema,
+  integerQueryParam,
   keyCursor,
   lockName,
   prefix,
@@ -102,7 +103,7 @@ export const keysQuery = z.strictObject({
     .optional()
     .describe("Only return keys whose label (case-insensitive) or ID contains this string."),
   cursor: keyCursor.optional(),
-  limit: z.coerce.number().pipe(z.int().min(1).max(1000)).default(1000),
+  limit: integerQueryParam({ min: 1, max: 1000 }).default(1000),
 });
 
 export const keyIdSchema = z.string().regex(/^[0-9A-Za-z]{12}$/, "must be a key ID (12 letters and digits)");
@@ -152,7 +153,7 @@ export const auditEntrySchema = z
 
 export const auditQuery = z.strictObject({
   since: sinceQueryParam.optional(),
-  limit: z.coerce.number().pipe(z.int().min(1).max(1000)).default(200),
+  limit: integerQueryParam({ min: 1, max: 1000 }).default(200),
 });
 
 export const auditResponse = z.object({ entries: z.array(auditEntrySchema) }).openapi("Audit");

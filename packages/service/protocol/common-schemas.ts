@@ -44,6 +44,10 @@ export const token = z
   .openapi({ example: "Vm3kXq0T8sYc1LzRaP5d_w" });
 
 export const within = ({ min, max }: Range) => z.int().min(min).max(max);
+/** An integer in a query string. Piping to `within` would validate it too, but OpenAPI would call it a `number`. */
+export const integerQueryParam = ({ min, max }: Range) => z.coerce.number().int().min(min).max(max);
+/** OpenAPI would call a plain literal a `number`, and a generated client could then round the union's other values. */
+export const zero = z.literal(0).openapi({ type: "integer", enum: [0] });
 
 export const ttlMs = within(LIMITS.ttlMs);
 export const fence = z.int().min(1).openapi({ example: 1_795_256_582_079_548 });

@@ -1,6 +1,6 @@
 import { TASK_LIMITS as LIMITS } from "@holdfast/sdk/cron";
 import { z } from "@hono/zod-openapi";
-import { durationMsSchema, metadata, timestampSchema, token, within } from "./common-schemas.ts";
+import { durationMsSchema, metadata, timestampSchema, token, within, zero } from "./common-schemas.ts";
 
 /** Request bodies for the `holdfast/cron` commands, covering job occurrences and `once` keys. */
 
@@ -105,7 +105,7 @@ export const finishBody = z
   .strictObject({
     ...attemptFields,
     keepForMs: z
-      .union([z.literal(0), attemptFields.keepForMs])
+      .union([zero, attemptFields.keepForMs])
       .describe(
         "If 0, the result is shared with waiting calls but not kept. Only a successful `once` call can use 0.",
       ),

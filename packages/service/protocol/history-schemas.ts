@@ -4,6 +4,7 @@ import {
   durationMsSchema,
   fence,
   holderFilterParam,
+  integerQueryParam,
   leaseMode,
   lockKind,
   lockName,
@@ -46,7 +47,7 @@ export const historyQuery = z.strictObject({
   holder: holderFilterParam,
   prefix: prefix.optional(),
   since: sinceQueryParam.optional(),
-  limit: z.coerce.number().pipe(z.int().min(1).max(1000)).default(200),
+  limit: integerQueryParam({ min: 1, max: 1000 }).default(200),
 });
 
 export const history = z.object({ events: z.array(lockEvent).describe("Oldest first.") }).openapi("History");
@@ -57,7 +58,7 @@ export const eventsQuery = z.strictObject({
 });
 
 export const overviewQuery = z.strictObject({
-  minutes: z.coerce.number().pipe(z.int().min(1).max(1440)).default(60),
+  minutes: integerQueryParam({ min: 1, max: 1440 }).default(60),
 });
 
 /** Per-minute namespace statistics, limited to the available history. */

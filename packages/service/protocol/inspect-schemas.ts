@@ -4,6 +4,7 @@ import {
   durationMsSchema,
   fence,
   holderFilterParam,
+  integerQueryParam,
   jwtSubject,
   LIMITS,
   lockCursor,
@@ -13,7 +14,6 @@ import {
   prefix,
   timestampSchema,
   token,
-  within,
 } from "./common-schemas.ts";
 
 /**
@@ -174,7 +174,7 @@ export const lockRowSchema = z
 export const listLocksQuery = z.strictObject({
   prefix: prefix.optional(),
   cursor: lockCursor.optional(),
-  limit: z.coerce.number().pipe(within(LIMITS.page)).default(50),
+  limit: integerQueryParam(LIMITS.page).default(50),
   details: z
     .enum(["true", "false"])
     .optional()

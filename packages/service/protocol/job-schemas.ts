@@ -1,6 +1,14 @@
 import { TASK_LIMITS as LIMITS } from "@holdfast/sdk/cron";
 import { z } from "@hono/zod-openapi";
-import { durationMsSchema, fence, jobCursor, metadata, timestampSchema, within } from "./common-schemas.ts";
+import {
+  durationMsSchema,
+  fence,
+  integerQueryParam,
+  jobCursor,
+  metadata,
+  timestampSchema,
+  zero,
+} from "./common-schemas.ts";
 import { job, serverTimeField } from "./cron-and-once-schemas.ts";
 
 const jobRunSchema = z
@@ -12,7 +20,7 @@ const jobRunSchema = z
     state: z.enum(["running", "succeeded", "failed", "abandoned", "skipped"]),
     why: z.enum(["succeeded", "running", "too-soon", "overlap", "exhausted"]).optional(),
     attempt: z.int(),
-    fence: z.union([z.literal(0), fence]),
+    fence: z.union([zero, fence]),
     startedAt: timestampSchema,
     endedAt: timestampSchema.nullable(),
     host: z.string().nullable(),
@@ -45,7 +53,7 @@ const jobRecordFields = {
 
 export const jobPathParams = z.object({ job: job.openapi({ param: { name: "job", in: "path" } }) });
 export const jobQuery = z.strictObject({
-  limit: z.coerce.number().pipe(within(LIMITS.runs)).default(50),
+  limit: integerQueryParam(LIMITS.runs).default(50),
 });
 export const jobStateSchema = z
   .enum(["running", "succeeded", "failed", "abandoned", "missed"])
@@ -82,7 +90,7 @@ export const jobHistoryResponse = z
 export const jobsQuery = z.strictObject({
   prefix: z.string().max(LIMITS.jobLength).optional(),
   cursor: jobCursor.optional(),
-  limit: z.coerce.number().pipe(within(LIMITS.runs)).default(12).describe("The number of runs per job."),
+  limit: integerQueryParam(LIMITS.runs).default(12).describe("The number of runs per job."),
 });
 export const jobPageResponse = z
   .object({

@@ -87,10 +87,11 @@ const minFence = fence
 export const extendAllQuery = z.object({
   maxFence: z.coerce
     .number()
-    .pipe(fence)
+    .int()
+    .min(1)
     .optional()
     .describe(
-      "Treats a lease with a higher fencing token as not held, because it's a later grant to the same attempt.",
+      "Treats a lease with a higher fencing token as not held, because it may be a later grant to the same attempt.",
     ),
 });
 

@@ -61,3 +61,39 @@ test("the OpenAPI server URL is the service's base path, even when mounted in an
   expect((await outer.request("/team/locks/v1/locks/x")).status).toBe(401);
   expect((await outer.request("/elsewhere")).status).toBe(404);
 });
+
+/** Every schema in the document that has this type. */
+function schemasOfType(type: string, node: unknown = document): Record<string, unknown>[] {
+  if (typeof node !== "object" || node === null) return [];
+  const schema = node as Record<string, unknown>;
+  const nestedSchemas = Object.values(schema).flatMap((value) => schemasOfType(type, value ?? null));
+  return [schema.type].flat().includes(type) ? [schema, ...nestedSchemas] : nestedSchemas;
+}
+
+test("the OpenAPI document has no floating-point numbers, which would round a fencing token", () => {
+  expect(schemasOfType("number")).toEqual([]);
+});
+
+test("an OpenAPI integer is marked int64 unless its maximum fits in 32 bits", () => {
+  const integers = schemasOfType("integer");
+  const fitsIn32Bits = ({ maximum }: Record<string, unknown>) => Number(maximum) < 2 ** 31;
+  expect(integers.filter((schema) => (schema.format === "int64") === fitsIn32Bits(schema))).toEqual([]);
+  expect(new Set(integers.map(({ format }) => format))).toEqual(new Set(["int64", undefined]));
+});
+
+test.each([
+  ["GET", "/v1/history?limit=", 1000, undefined],
+  ["GET", "/v1/overview?minutes=", 1440, undefined],
+  [
+    "POST",
+    "/v1/leases/extend?maxFence=",
+    Number.MAX_SAFE_INTEGER,
+    { leases: [{ name: "a", owner: "an-owner", attemptId: "an-attempt", ttlMs: 1000 }] },
+  ],
+])("%s %s accepts any spelling of an integer from 1 to %d", async (method, path, max, body) => {
+  const statusOf = async (value: string | number) => (await service.call(method, path + value, body)).status;
+  for (const value of [1, max, "5.0", "1e2", "0x10", "%205"])
+    expect(await statusOf(value), `${value}`).toBe(200);
+  for (const value of [0, max + 1, 1.5, "", "five", "Infinity"])
+    expect(await statusOf(value), `${value}`).toBe(422);
+});

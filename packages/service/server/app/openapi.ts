@@ -37,6 +37,7 @@ export function mountOpenApiDocument(app: ServiceApp): void {
     if (document === undefined) {
       document = app.getOpenAPI31Document({ openapi: "3.1.0", info: API_INFO });
       moveDefaultsToDescriptions(document);
+      markLargeIntegers(document);
     }
     // The app may be mounted under another app's path.
     const basePath = c.req.path.slice(0, -DOCUMENT_PATH.length);
@@ -58,4 +59,14 @@ function moveDefaultsToDescriptions(schema: unknown): void {
     }
     moveDefaultsToDescriptions(value);
   }
+}
+
+const MAX_INT32 = 2 ** 31 - 1;
+
+/** Client generators use 32 bits for an integer without a `format`, which can't hold a fencing token or timestamp. */
+function markLargeIntegers(node: unknown): void {
+  if (typeof node !== "object" || node === null) return;
+  const { type, maximum = Number.POSITIVE_INFINITY } = node as { type?: unknown; maximum?: number };
+  if ([type].flat().includes("integer") && maximum > MAX_INT32) Object.assign(node, { format: "int64" });
+  for (const value of Object.values(node)) markLargeIntegers(value);
 }
