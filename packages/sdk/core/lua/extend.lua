@@ -5,7 +5,9 @@
 --        then, optionally, 1 if the leases are a quorum's votes, or else 0
 --        then, optionally, two fencing tokens per lease, each 0 for none:
 --          a minimum, which acquireAll uses to assign one token to locks it acquired individually
---          a maximum. A holder with a higher token is a later grant, won by a duplicate acquire request
+--          a maximum. A holder with a higher token may be a later grant, won by a duplicate acquire
+--          request. A late copy of acquireAll's first request can also raise a live grant's token.
+--          The two look the same, so both count as not held
 -- reply  for each lease: its remaining ms
 --        | 0: not held by that owner within the maximum token, or the minimum token was rejected
 --        | -1: a newer version wrote the record
