@@ -186,3 +186,13 @@ it("keeps a quorum's slow grant if one node has a higher token and another fails
   expect((await singleNode(2).inspect("a")).holders[0]?.fence).toBeGreaterThan(lease.fence);
   expect(steps).toEqual(["granted", "extending"]);
 });
+
+it.each(["one database", "a quorum"] as const)(
+  "P14 counts a slow grant's TTL from its extension on %s",
+  async (store) => {
+    const service = await startInstance(store);
+    const caller = direct(service, (step) => sleep(step === "granted" ? 2000 : 0));
+    const lease = await caller.acquire("a", OPTIONS);
+    expect(lease.remainingMs()).toBeGreaterThan(TTL_MS - 500);
+  },
+);
