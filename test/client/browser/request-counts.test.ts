@@ -46,7 +46,12 @@ for (const { name: browserName, isInstalled, start } of BROWSERS.filter(({ name 
 
       it.each(["inPage", "inWorker"] as const)("preflights each URL only once (%s)", async (where) => {
         const tab = await open();
-        await tab.evaluate((where, name) => page[where]("lockRepeatedly", [name]), where, service.name());
+        const lockRepeatedly = () =>
+          tab.evaluate((where, name) => page[where]("lockRepeatedly", [name]), where, service.name());
+        // A Firefox that has just started drops its first few cached preflights, even for a plain `fetch`.
+        await lockRepeatedly();
+        service.requests.length = 0;
+        await lockRepeatedly();
         expect(sent("POST").length).toBeGreaterThanOrEqual(30);
         expect(sent("OPTIONS")).toEqual([...new Set(sent("OPTIONS"))]);
         expect(sent("OPTIONS")).not.toEqual([]);
