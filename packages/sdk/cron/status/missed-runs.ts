@@ -18,7 +18,7 @@ import { allowedDelayMs, effectiveRunTime, indicatesSuccess } from "./lateness-r
 export interface Missed {
   readonly occurrence: string;
   readonly scheduledAt: Date;
-  /** `never` means no run started. */
+  /** `never` means no run started, or its record has expired. */
   readonly state: "never" | "failed" | "abandoned";
 }
 
@@ -32,7 +32,8 @@ export interface MissedOptions {
   readonly dialect?: ScheduleDialect;
   /**
    * Start of the period to check, at most 1,000 scheduled times ago. A successful run is reported as `never` once
-   * `keepForMs` has passed and it's no longer among the job's latest 200 runs.
+   * `keepForMs` has passed and it's no longer among the job's latest 200 deliveries. A run identified by an ID is
+   * found only among those deliveries, regardless of `keepForMs`.
    */
   readonly since: Date;
   /**

@@ -1,0 +1,65 @@
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { createCron } from "../../packages/sdk/cron/index.ts";
+import { DAY_MS, HOUR_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
+import { throwing } from "../cron/client-helpers.ts";
+import { sleepUntil } from "../cron/schedule/virtual-time-helpers.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { loadRecipe } from "./fault-injection/load-recipe.ts";
+
+const EVERY_HALF_HOUR = "*/30 * * * *";
+const INTERVAL_MS = HOUR_MS / 2;
+
+const statusSample = await loadRecipe("cron-status", { runs: "once", call: undefined });
+const missedSample = await loadRecipe("cron-never-fired", {
+  runs: "once",
+  call: undefined,
+  edits: { "0 3 * * *": EVERY_HALF_HOUR, "2 * 86_400_000": "lookbackMs" },
+});
+
+onEveryEngine("the cron guide's monitoring samples", (f) => {
+  beforeEach(() => {
+    vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
+    vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
+    vi.stubEnv("HOLDFAST_NAMESPACE", f.name());
+  });
+  afterEach(() => void vi.unstubAllEnvs());
+
+  async function printedBy(sample: typeof statusSample, globals = {}): Promise<unknown[][]> {
+    const log = vi.fn();
+    await sample({ modules: {}, globals: { ...globals, console: { log } } });
+    return log.mock.calls;
+  }
+
+  /** Runs the job successfully for eight days, which is longer than both its retention and its history. */
+  async function runForEightDays(occurrenceOf: (time: number) => Date | string): Promise<void> {
+    const cron = createCron();
+    const start = Math.ceil(Date.now() / HOUR_MS) * HOUR_MS;
+    for (let time = start; time <= start + 8 * DAY_MS; time += INTERVAL_MS) {
+      await sleepUntil(time);
+      await cron.run({ job: "backup", schedule: EVERY_HALF_HOUR, occurrence: occurrenceOf(time) }, () => {});
+    }
+    await sleepUntil(Date.now() + INTERVAL_MS / 2);
+  }
+  const missedStates = async (lookbackMs: number) =>
+    (await printedBy(missedSample, { lookbackMs })).map(([, state]) => state);
+
+  it("list every failed job if the jobs fill more than one page", async () => {
+    const cron = createCron();
+    const jobs = Array.from({ length: 150 }, (_, tenant) => `digest:${tenant}`);
+    for (const job of jobs) await cron.run({ job, occurrence: "1", throwOnFailure: false }, throwing("down"));
+    const failed = (await printedBy(statusSample)).filter(([, state]) => state === "failed");
+    expect(failed.map(([job]) => job).sort()).toEqual(jobs.sort());
+  });
+
+  it("report a success as missed only if it's more than 7 days old", async () => {
+    await runForEightDays((time) => new Date(time));
+    expect(await missedStates(7 * DAY_MS)).toEqual([]);
+    expect(await missedStates(7 * DAY_MS + INTERVAL_MS)).toEqual(["never"]);
+  });
+
+  it("report a success with an ID as missed only if it's older than the last 200 deliveries", async () => {
+    await runForEightDays((time) => `message-${time}`);
+    expect(await missedStates(200 * INTERVAL_MS)).toEqual([]);
+    expect(await missedStates(201 * INTERVAL_MS)).toEqual(["never"]);
+  });
+});

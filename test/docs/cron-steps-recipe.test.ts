@@ -1,0 +1,94 @@
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { createCron } from "../../packages/sdk/cron/index.ts";
+import { DAY_MS, MINUTE_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
+import { throwing } from "../cron/client-helpers.ts";
+import { nextMinute, sleepUntil } from "../cron/schedule/virtual-time-helpers.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { loadRecipe } from "./fault-injection/load-recipe.ts";
+
+const MONTHLY = "0 2 1 * *";
+const loadSample = (edits: Record<string, string> = {}) =>
+  loadRecipe("cron-steps", {
+    runs: "once",
+    call: undefined,
+    edits: {
+      "// Charge": "charge(tenant); //",
+      "// Send": "email(tenant); //",
+      // Lets a test deliver an earlier occurrence.
+      'timeZone: "UTC"': 'timeZone: "UTC", ...options',
+      ...edits,
+    },
+  });
+const samples = {
+  "366 days": await loadSample(),
+  "14 days": await loadSample({ "366 *": "14 *" }),
+};
+
+onEveryEngine("the cron guide's steps", (f) => {
+  const [charge, email] = [vi.fn(), vi.fn()];
+
+  async function bill(tenant: string, options = {}, sample = samples["366 days"]) {
+    const { billTenant } = await sample({ modules: {}, globals: { charge, email, options } });
+    return billTenant(tenant);
+  }
+
+  beforeEach(async () => {
+    vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
+    vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
+    vi.stubEnv("HOLDFAST_NAMESPACE", f.name());
+    const isFirstOfMonthAt2 = (time: Date) => time.getUTCDate() === 1 && time.getUTCHours() === 2;
+    await sleepUntil(nextMinute(Date.now() + DAY_MS, isFirstOfMonthAt2));
+  });
+  afterEach(() => {
+    vi.unstubAllEnvs();
+    vi.resetAllMocks();
+  });
+
+  it("run once for each tenant if the tenants share a scheduled time", async () => {
+    const tenants = ["acme", "globex", "initech"];
+    await Promise.all([...tenants, ...tenants].map((tenant) => bill(tenant)));
+    for (const step of [charge, email]) expect(step.mock.calls.flat().sort()).toEqual(tenants);
+  });
+
+  it("run again for the next month's occurrence", async () => {
+    await bill("acme");
+    await sleepUntil(Date.now() + 31 * DAY_MS);
+    await bill("acme");
+    for (const step of [charge, email]) expect(step).toHaveBeenCalledTimes(2);
+  });
+
+  it.each([
+    { schedule: "*/5 * * * *", kept: "366 days" },
+    { schedule: "0 2 * * *", kept: "366 days" },
+    { schedule: MONTHLY, kept: "366 days" },
+    { schedule: "0 2 1 1 *", kept: "366 days" },
+    { schedule: "*/5 * * * *", kept: "14 days" },
+    { schedule: "0 2 * * *", kept: "14 days" },
+  ] as const)(
+    "kept for $kept aren't repeated in the last minute of the occurrence's retention ($schedule)",
+    async ({ schedule, kept }) => {
+      const options = { schedule, occurrence: new Date() };
+      email.mockImplementationOnce(throwing("mail is down"));
+      await expect(bill("acme", options, samples[kept])).rejects.toThrow("mail is down");
+
+      const [{ occurrence = "" } = {}] = await createCron().history("billing:acme");
+      const pattern = `${process.env.HOLDFAST_NAMESPACE}:{cron:billing:acme}*${occurrence}`;
+      const [record = ""] = (await f.gateway.command("KEYS", pattern)) as string[];
+      const retentionMs = Number(await f.gateway.command("PTTL", record));
+      expect(retentionMs).toBeGreaterThan(7 * DAY_MS - MINUTE_MS);
+      await sleepUntil(Date.now() + retentionMs - MINUTE_MS);
+
+      expect(await bill("acme", options, samples[kept])).toMatchObject({ outcome: "ran", attempt: 2 });
+      expect(charge).toHaveBeenCalledOnce();
+      expect(email).toHaveBeenCalledTimes(2);
+    },
+  );
+
+  it("are skipped in a forced rerun, but repeated in a manual run with its own occurrence", async () => {
+    await bill("acme");
+    expect(await bill("acme", { force: true })).toMatchObject({ outcome: "ran" });
+    expect(charge).toHaveBeenCalledOnce();
+    await bill("acme", { occurrence: "by hand" });
+    expect(charge).toHaveBeenCalledTimes(2);
+  });
+});
