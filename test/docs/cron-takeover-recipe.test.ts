@@ -1,0 +1,76 @@
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { HOUR_MS, MINUTE_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
+import { sleepUntil } from "../cron/schedule/virtual-time-helpers.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { loadRecipe } from "./fault-injection/load-recipe.ts";
+
+const loadSample = (edits: Record<string, string> = {}) =>
+  loadRecipe("cron-node-takeover", {
+    runs: "once",
+    call: undefined,
+    edits: { "// Your job goes here.": "await work();", ...edits },
+  });
+// Limiting the renewals and polls keeps hours of virtual time fast.
+const fewRequests = { "occurrence: date": "occurrence: date, maxRequests: 500" };
+const samples = {
+  printed: await loadSample(),
+  "6 hours": await loadSample(fewRequests),
+  "24 hours": await loadSample({ ...fewRequests, "6 * 3_600_000": "24 * 3_600_000" }),
+};
+
+onEveryEngine("the node-cron guide's takeover", (f) => {
+  beforeEach(() => {
+    vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
+    vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
+    vi.stubEnv("HOLDFAST_NAMESPACE", f.name());
+  });
+  afterEach(() => void vi.unstubAllEnvs());
+
+  /** Fires one tick on each instance, each slightly later than the last, and returns their sorted outcomes. */
+  async function fire(instances: number, work: () => Promise<void>, sample = samples.printed) {
+    const date = new Date();
+    const outcomes: Promise<string>[] = [];
+    const schedule = (_: string, tick: (context: object) => Promise<{ outcome: string }>) =>
+      outcomes.push(
+        tick({ date }).then(
+          ({ outcome }) => outcome,
+          () => "rejected",
+        ),
+      );
+    for (let i = 0; i < instances; i++) {
+      await sample({ modules: { "node-cron": { schedule } }, globals: { work } });
+      await sleepUntil(Date.now() + 100);
+    }
+    return (await Promise.all(outcomes)).sort();
+  }
+
+  it.each([
+    { minutes: 70, limit: "6 hours" },
+    { minutes: 6 * 60 - 1, limit: "6 hours" },
+    { minutes: 24 * 60 - 1, limit: "24 hours" },
+  ] as const)("runs a $minutes-minute job once if the limit is $limit", async ({ minutes, limit }) => {
+    const work = vi.fn(() => sleepUntil(Date.now() + minutes * MINUTE_MS));
+    const outcomes = await fire(2, work, samples[limit]);
+    expect(work).toHaveBeenCalledOnce();
+    expect(outcomes).toEqual(["ran", "waited"]);
+  });
+
+  it("finishes on a second instance if the first fails after two hours", async () => {
+    const work = vi.fn(() => sleepUntil(Date.now() + 2 * HOUR_MS));
+    work.mockImplementationOnce(async () => {
+      await sleepUntil(Date.now() + 2 * HOUR_MS);
+      throw new Error("mail is down");
+    });
+    expect(await fire(3, work, samples["6 hours"])).toEqual(["ran", "rejected", "waited"]);
+    expect(work).toHaveBeenCalledTimes(2);
+  });
+
+  it("runs on only two of eight instances if the job keeps failing", async () => {
+    const work = vi.fn(async () => {
+      await sleepUntil(Date.now() + 5000);
+      throw new Error("mail is down");
+    });
+    await fire(8, work);
+    expect(work).toHaveBeenCalledTimes(2);
+  });
+});
