@@ -18,7 +18,8 @@ export interface CronRunOptions extends CommonOptions {
   readonly schedule?: string;
   /**
    * The expression that fired, as reported by the scheduler, for jobs with multiple schedules. Overrides `schedule`.
-   * Two expressions that fire simultaneously are separate occurrences. Set by `fromCloudflare` and `fromVercel`.
+   * Two expressions that fire simultaneously are separate occurrences, but they share the job's lock, so pass
+   * `overlap: "queue"` to run both. Set by `fromCloudflare` and `fromVercel`.
    */
   readonly firedBy?: string;
   /**

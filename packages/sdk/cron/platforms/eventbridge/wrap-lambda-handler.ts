@@ -41,9 +41,9 @@ export interface LambdaContext {
  * more than half of the remaining time or until `schedule` next fires. With `overlap: "skip"`, an invocation that finds
  * another occurrence running returns `undefined` instead.
  *
- * @param job - The job's name. Give each function its own. If one rule invokes the function with different inputs, pass
- *   a function of the handler's arguments that returns a name for each. The invocation fails if it returns no name, or
- *   one with the word `undefined` or `null`.
+ * @param job - The job's name. Give each function its own. If one rule invokes the function with different inputs, or
+ *   many schedules invoke it at once, pass a function of the handler's arguments that returns a name for each. The
+ *   invocation fails if it returns no name, or one with the word `undefined` or `null`.
  * @param options - `schedule` accepts `cron(…)`, `rate(…)`, and `at(…)`, but missed runs are only detected with
  *   `cron(…)`.
  * @throws HoldfastError `invalid-argument` for an invalid name, handler, or option.
