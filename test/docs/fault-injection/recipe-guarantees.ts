@@ -191,6 +191,10 @@ export const RECIPES: Readonly<Record<string, RecipeSpec>> = {
   "sveltekit-post": serialized(post, workInLeaseCallback),
 
   "cron-fire": job((app) => app.fire(), workInAsyncBlock, skipsDuplicates),
+  "cron-steps": job((app) => app.billTenant("acme"), insertWorkBefore("// Send"), edit("0 2 1 * *", DAILY_CRON), skipsDuplicates),
+  "occurrences-fired-by": job((app) => app.report(DAILY_CRON), workInAsyncBlock, skipsDuplicates),
+  "cron-node-takeover": job(fireCronTick, workInAsyncBlock, edit(", { timezone: nightly.timeZone }", "")),
+  "cron-eventbridge-tenants": job(invokeLambda, insertWorkBefore("// Send"), edit("event.tenant", '"acme"'), { queuesRuns: true }),
   "cron-missed-after-ms": job(get),
   "cron-catch-up": job(asScript, workInAsyncBlock, neverRetries, awaitCatchUp),
   "cron-cloudflare-is-first": job(fireCronTrigger, pollingJob),
