@@ -33,9 +33,9 @@ export interface RequestHandlingOptions<
   readonly required?: boolean;
   /**
    * Identifies the caller, who only sees responses to their own keys. Default: the `Authorization` header. If that
-   * header can change between retries, return the user ID instead. A request gets a 401 if the caller is missing, isn't
-   * a string or number, or was built from a missing value, such as `user:undefined`. Keys and callers are stored as
-   * SHA-256 hashes.
+   * header can change between retries, return the user ID instead. If a caller can act for multiple tenants, include
+   * the tenant's ID too. A request gets a 401 if the caller is missing, isn't a string or number, or was built from a
+   * missing value, such as `user:undefined`. Keys and callers are stored as SHA-256 hashes.
    */
   readonly scope?: (...args: Args) => CallerId | Promise<CallerId>;
   /**
