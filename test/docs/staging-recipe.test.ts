@@ -1,0 +1,32 @@
+import { expect, it, vi } from "vitest";
+import { onEveryEngine } from "../support/fixture.ts";
+import { compileSample, useSampleEnvironment } from "./recipe-process-helpers.ts";
+
+const startApp = await compileSample("staging-vercel-env");
+const LONG_BRANCH = "dependabot/npm_and_yarn/apps/web/typescript-eslint/".repeat(4);
+
+onEveryEngine("the staging guide's namespace for each branch", (f) => {
+  useSampleEnvironment(f);
+
+  async function acquireOn(branch: string, environment = "preview"): Promise<boolean> {
+    vi.stubEnv("VERCEL_ENV", environment);
+    vi.stubEnv("VERCEL_GIT_COMMIT_REF", branch);
+    return Boolean(await (await startApp()).locks.tryAcquire("seed"));
+  }
+
+  it.each([
+    ["a", "b"],
+    ["fix/login", "fix-login"],
+    ["feature/登录", "feature/支付"],
+    [`${LONG_BRANCH}parser`, `${LONG_BRANCH}plugin`],
+  ])("gives each branch its own locks for pair %# of similar names", async (one, other) => {
+    expect([await acquireOn(one), await acquireOn(other), await acquireOn(one)]).toEqual([true, true, false]);
+  });
+
+  it("shares production's locks whichever branch is deployed", async () => {
+    expect([await acquireOn("main", "production"), await acquireOn("hotfix", "production")]).toEqual([
+      true,
+      false,
+    ]);
+  });
+});
