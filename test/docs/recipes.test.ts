@@ -91,17 +91,17 @@ onEveryEngine("the guides' code samples", (f) => {
 
   it("a server that shuts down during a slow refresh saves the rotated token, so the next server doesn't refresh", async () => {
     const [stopping, successor] = [await load("rotating-token.ts"), await load("rotating-token.ts")];
-    await f.gateway.command("DEL", "holdfast:{once:token:crm}:task");
-    await f.gateway.command("SET", "crm:refresh-token", "1");
+    await f.gateway.command("DEL", "holdfast:{once:token:crm:ann}:task");
+    await f.gateway.command("SET", "crm:refresh-token:ann", "1");
     const exchange = vi.fn(async (token: string) => {
       await sleep(token === "1" ? 8000 : 0);
       return { access_token: `access ${token}`, refresh_token: String(Number(token) + 1), expires_in: 3600 };
     });
-    const refreshing = stopping.accessToken(exchange).catch(() => {});
+    const refreshing = stopping.accessToken("ann", exchange).catch(() => {});
     await vi.waitFor(() => expect(exchange).toHaveBeenCalled());
-    const next = successor.accessToken(exchange);
+    const next = successor.accessToken("ann", exchange);
     await stopping.stop();
-    expect(await f.gateway.command("GET", "crm:refresh-token")).toBe("2");
+    expect(await f.gateway.command("GET", "crm:refresh-token:ann")).toBe("2");
     expect([await refreshing, await next, exchange.mock.calls.flat()]).toEqual([
       "access 1",
       "access 1",
@@ -111,14 +111,14 @@ onEveryEngine("the guides' code samples", (f) => {
 
   it("a rotated refresh token is used for the next refresh even if the database failed to save it", async () => {
     const { accessToken } = await load("rotating-token.ts");
-    await f.gateway.command("DEL", "holdfast:{once:token:crm}:task");
-    await f.gateway.command("SET", "crm:refresh-token", "1");
+    await f.gateway.command("DEL", "holdfast:{once:token:crm:ann}:task");
+    await f.gateway.command("SET", "crm:refresh-token:ann", "1");
     const exchange = async (token: string) => ({
       access_token: "access",
       refresh_token: String(Number(token) + 1),
       expires_in: 3600,
     });
-    const refused = accessToken((token: string) => {
+    const refused = accessToken("ann", (token: string) => {
       const error = "ERR max requests limit exceeded";
       f.gateway.faults.inject({ action: "status", status: 400, error, times: Number.POSITIVE_INFINITY });
       return exchange(token);
@@ -126,17 +126,17 @@ onEveryEngine("the guides' code samples", (f) => {
     await expect(refused).rejects.toMatchObject({ code: "refused" });
     f.gateway.faults.clear();
     await sleep(60_000);
-    await accessToken(exchange);
-    expect(await f.gateway.command("GET", "crm:refresh-token")).toBe("3");
+    await accessToken("ann", exchange);
+    expect(await f.gateway.command("GET", "crm:refresh-token:ann")).toBe("3");
   });
 
   it("the existing refresh token is reused if the provider doesn't return a new one", async () => {
     const { accessToken, once } = await load("rotating-token.ts");
-    await f.gateway.command("SET", "crm:refresh-token", "1");
+    await f.gateway.command("SET", "crm:refresh-token:ann", "1");
     for (const _ of [1, 2]) {
-      await once.forget("token:crm");
+      await once.forget("token:crm:ann");
       expect(
-        await accessToken(async (sent: string) => ({ access_token: `for ${sent}`, expires_in: 3600 })),
+        await accessToken("ann", async (sent: string) => ({ access_token: `for ${sent}`, expires_in: 3600 })),
       ).toBe("for 1");
     }
   });
@@ -148,11 +148,12 @@ onEveryEngine("the guides' code samples", (f) => {
   ])("%s refreshes again %i ms after a refresh hangs, and no sooner", async (recipe, maxHoldMs) => {
     vi.stubEnv("HOLDFAST_NAMESPACE", f.name());
     const { accessToken, refreshSession } = await load(recipe);
-    await f.gateway.command("SET", "crm:refresh-token", "1");
+    await f.gateway.command("SET", "crm:refresh-token:ann", "1");
     // Hashing takes real time, which virtual time doesn't wait for.
     const digest = vi.spyOn(crypto.subtle, "digest").mockResolvedValue(new ArrayBuffer(32));
     onTestFinished(() => digest.mockRestore());
-    const refresh = accessToken ?? refreshSession.bind(undefined, "cookie");
+    const refresh =
+      recipe === "token.ts" ? accessToken : (accessToken ?? refreshSession).bind(undefined, "ann");
     refresh(() => new Promise(() => {})).catch(() => {});
     const exchange = vi.fn(async () => ({ access_token: "access", expires_in: 3600 }));
     await sleep(maxHoldMs - 15_000);
@@ -229,7 +230,7 @@ onEveryEngine("the guides' code samples", (f) => {
     const [settings] = JSON.parse(`{${readFileSync(path("queues.jsonc"))}}`).queues.consumers;
     const message = { body: { id: "1", url: "https://mail.test" }, retry: vi.fn() };
     startOutage();
-    await (await load("consumer.ts")).default.queue({ messages: [message] });
+    await (await load("consumer.ts")).default.queue({ queue: "mail", messages: [message] });
     expect(settings.max_retries * message.retry.mock.lastCall?.[0].delaySeconds).toBeGreaterThan(30 * 60);
     expect(settings).toHaveProperty("dead_letter_queue");
   });

@@ -98,7 +98,10 @@ const skipFault = (fault: keyof typeof FAULTS, reason: string) => ({ skippedFaul
 const neverRetries = { neverRetries: true } as const;
 const skipsDuplicates = { skipsDuplicates: true } as const;
 const runsUnlocked = { runsUnlocked: true } as const;
-const writesLast = { writesLast: true, data: { "funds:ada": "100", "crm:refresh-token": "first" } } as const;
+const writesLast = {
+  writesLast: true,
+  data: { "funds:ada": "100", "crm:refresh-token:ann": "first" },
+} as const;
 const timesOut = { timesOut: true } as const;
 const requiresId = { requiresId: true } as const;
 const serializesEvents = { serializesEvents: true } as const;
@@ -171,7 +174,7 @@ export const RECIPES: Readonly<Record<string, RecipeSpec>> = {
   "leases": serialized(asScript, insertWorkBefore("for (")),
   "start-install": serialized(asScript, workInAsyncBlock),
   "aws-lambda-create-locks": serialized(invokeLambda, workInLeaseCallback),
-  "aws-lambda-answer-once": once((app, { id }) => app.answerOnce(id, workWithStatusCode), threeDayDedupe),
+  "aws-lambda-answer-once": once((app, { id }) => app.answerOnce("payments", id, workWithStatusCode), threeDayDedupe),
   "browser-tab-lock-service": serialized(requestViaService("service")),
   "bun-server": serialized(callWorker, workInLeaseCallback),
   "cloudflare-worker": serialized(callWorker, workInLeaseCallback),
@@ -222,6 +225,7 @@ export const RECIPES: Readonly<Record<string, RecipeSpec>> = {
   "first-warn-of-full-disk": once((app, { id }) => app.warnOfFullDisk(id), insertWorkBefore("emails++"), neverRetries, skipsDuplicates, shortDedupe),
   "idempotency-ordering": once(post, insertWorkBefore('console.log("ordering"'), neverRetries),
   "idempotency-transaction": once(post, insertWorkBefore('db.exec("BEGIN")')),
+  "idempotency-tenant-scope": once(post, edit("authenticate(request)", '{ tenantId: "acme", userId: "ann" }'), neverRetries),
   "idempotency-execution-context": once(callWorker, neverRetries),
   "idempotency-locals": once(callWithEvent("POST"), neverRetries),
   "idempotency-express": once(({ app }, caller) => caller.send(app, "/orders"), insertWorkBefore("response.status(201)"), neverRetries),
@@ -249,7 +253,7 @@ export const RECIPES: Readonly<Record<string, RecipeSpec>> = {
   "stores-create-store": serialized(({ locks }) => locks.update("42", () => work().then(() => "new")), useTestDatabase, writesLast),
   "token-refresh-call-api": once((app) => app.accessToken(refresh), singleToken),
   "token-refresh-refresh-session": once((app, { id }) => app.refreshSession(id, work), requiresId, shortDedupe),
-  "token-refresh-rotation": once((app) => app.accessToken(refresh), writesLast, singleToken),
+  "token-refresh-rotation": once((app) => app.accessToken("ann", refresh), writesLast, singleToken),
   "transactions-transfer": serialized((app) => app.transfer("ada", "bob", 1), insertWorkInto("([funds]) => {"), writesLast),
   "transactions-ticket": once(asScript, edit("([assignee])", "async ([assignee])"), insertWorkBefore("return ["), writesLast, singleId),
   "transactions-credit": serialized((app) => app.credit("ada", "pay-1", 1), insertWorkInto("([state]) => {"), writesLast),
@@ -262,7 +266,7 @@ export const RECIPES: Readonly<Record<string, RecipeSpec>> = {
   "webhook-is-signed": once(post, threeDayDedupe, requiresId, serializesEvents),
   "webhook-hash-fields": once((app, { id }) => app.handleScanOnce({ parcel: id, status: "delivered", scannedAt: "09:00" }, work), threeDayDedupe, requiresId),
   "webhook-check-signature": once(({ app }, caller) => caller.send(app, "/webhook"), expressSetup),
-  "webhook-answer-once": once((app, { id }) => app.answerOnce(id, callProvider), threeDayDedupe, requiresId),
+  "webhook-answer-once": once((app, { id }) => app.answerOnce("orders", id, callProvider), threeDayDedupe, requiresId),
   "webhook-acknowledge-first > replyOnce": once((app, { event }) => app.replyOnce(event, callProvider), requiresId, serializesEvents),
   "webhook-acknowledge-first > answerFirst": once(callAckFirstWebhook, serializesEvents),
   "without-the-lock": serialized((app) => app.getPage("42", { get: async () => undefined, set: async () => {} }, work), runsUnlocked, skipFault("the work is slow", "Another caller takes over after 10 seconds. See cache-recipe.test.ts.")),

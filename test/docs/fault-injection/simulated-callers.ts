@@ -146,6 +146,7 @@ export const deliverQueueBatch: Call = async (app, caller) => {
   let status = 200;
   const malformed = { body: null, retry() {} };
   await app.default.queue({
+    queue: "mail",
     messages: [malformed, { body: caller.event, ack() {}, retry: () => (status = 503) }],
   });
   return { status };

@@ -41,7 +41,7 @@ import type { Handler } from "@netlify/functions";
 import { answerOnce } from "../answer-once.js";
 import { handle } from "../your-code.js";
 
-export const handler: Handler = ({ body }) => answerOnce(body ?? undefined, () => handle(body ?? ""));
+export const handler: Handler = ({ body }) => answerOnce("webhook", body ?? undefined, () => handle(body ?? ""));
 `;
 
 /** On Lambda, Holdfast rejects `release: "background"` without a `waitUntil`. */
