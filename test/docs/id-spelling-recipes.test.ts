@@ -1,0 +1,77 @@
+import { describe, expect, it, vi } from "vitest";
+import { onEveryEngine } from "../support/fixture.ts";
+import { loadRecipe } from "./fault-injection/load-recipe.ts";
+import { PROVIDER_URL, Provider, sleep } from "./fault-injection/mock-external-service.ts";
+import { RECIPES, type RecipeSpec } from "./fault-injection/recipe-guarantees.ts";
+import { type Call, Caller } from "./fault-injection/simulated-callers.ts";
+import { startRecipe, useDatabase } from "./start-platform-recipe.ts";
+
+// A database finds the same row for `42` and `042`, but those IDs would name different locks.
+
+const load = async (id: string) => {
+  const row = RECIPES[id] as RecipeSpec;
+  return { id, row, run: await loadRecipe(id, row) };
+};
+const publishing = await load("react-publish");
+const examples = await Promise.all(
+  [
+    "examples/bun-server/server.ts",
+    "examples/cloudflare-worker/src/index.ts",
+    "examples/deno-deploy/main.ts",
+    "examples/next/app/invoices/[id]/pay/route.ts",
+    "examples/node-servers/src/express.ts",
+    "examples/node-servers/src/fastify.ts",
+    "examples/node-servers/src/nest.ts",
+  ].map(load),
+);
+
+onEveryEngine("samples that take an ID from a request", (f) => {
+  it("the React page's action publishes one call at a time if the ID is spelled in two ways", async () => {
+    useDatabase(f);
+    const steps: string[] = [];
+    async function work() {
+      steps.push("start");
+      await sleep(1000);
+      steps.push("end");
+    }
+    const { publish } = await startRecipe(publishing.run, { globals: { work, console: { log() {} } } });
+    await Promise.all([publish("42"), publish("042")]);
+    expect(steps).toEqual(["start", "end", "start", "end"]);
+  });
+
+  describe.each(examples)("$id", ({ row, run }) => {
+    async function start(fetch: (url: string, init: RequestInit) => Promise<Response>, url = PROVIDER_URL) {
+      vi.stubEnv("PAYMENTS_URL", url);
+      const app = await startRecipe(run, { globals: { fetch } });
+      const call = row.call as Call;
+      return async (id: string) => ((await call(app, new Caller(id))) as Response).status;
+    }
+
+    it("pays an invoice once if its ID is spelled in two ways", async () => {
+      useDatabase(f);
+      const provider = new Provider();
+      const pay = await start((url, init) => provider.fetch(url.replace(/\/0+/, "/"), init));
+      const statuses = await Promise.all([pay("42"), pay("042")]);
+      expect([provider.done, statuses]).toEqual([1, [200, 400]]);
+    });
+
+    it("accepts IDs up to the longest that a number holds exactly", async () => {
+      useDatabase(f);
+      const pay = await start(async () => Response.json({ paid: true }));
+      const ids = ["1", "9".repeat(15), "9".repeat(16)];
+      expect(await Promise.all(ids.map(pay))).toEqual([200, 200, 400]);
+    });
+
+    it("sends different idempotency keys if two tenants both have an invoice 42", async () => {
+      useDatabase(f);
+      const keys = new Set<string | null>();
+      async function provider(_url: string, { method, headers }: RequestInit) {
+        if (method === "POST") keys.add(new Headers(headers).get("idempotency-key"));
+        return Response.json({ paid: false });
+      }
+      for (const tenant of ["acme", "globex"])
+        await (await start(provider, `${PROVIDER_URL}/${tenant}`))("42");
+      expect(keys.size).toBe(2);
+    });
+  });
+});
