@@ -23,5 +23,7 @@ export const POST = idempotent(
     scope: () => "guests",
     // The browser shows the second click's response, so make that request wait for the first.
     waitMs: 30_000,
+    // A customer can resubmit the form from an old tab, long after the default 24 hours.
+    keepForMs: 30 * 86_400_000,
   },
 );
