@@ -1,0 +1,65 @@
+import { simulateReadableStream, type UIMessage } from "ai";
+import { MockLanguageModelV4 } from "ai/test";
+import { expect, it } from "vitest";
+import * as holdfast from "../../packages/sdk/core/index.ts";
+import { onEveryEngine } from "../support/fixture.ts";
+import { loadRecipe } from "./fault-injection/load-recipe.ts";
+import { sleep } from "./fault-injection/mock-external-service.ts";
+import { startRecipe, useDatabase } from "./start-platform-recipe.ts";
+
+// Combines the chat guide's module with the Express page's shutdown steps.
+
+const spec = { runs: "in turn", call: undefined } as const;
+const tracking = await loadRecipe("express-track-requests", spec);
+const chat = await loadRecipe("chat-stream-text", {
+  ...spec,
+  edits: { "lockedResponse(locks,": "lockedResponse(tracked," },
+});
+
+/** Writes one "x" per second. */
+function modelTaking(seconds: number) {
+  const chunks = [
+    { type: "text-start", id: "1" },
+    ...Array.from({ length: seconds }, () => ({ type: "text-delta", id: "1", delta: "x" })),
+    { type: "finish", finishReason: { unified: "stop" }, usage: { inputTokens: {}, outputTokens: {} } },
+  ] as never[];
+  return new MockLanguageModelV4({
+    doStream: async () => ({ stream: simulateReadableStream({ chunks, chunkDelayInMs: 1000 }) }),
+  });
+}
+
+onEveryEngine("a chat server that shuts down after its users have left", (f) => {
+  /** Resolves to the length of each saved reply. */
+  async function shutDownDuring(...replySeconds: number[]): Promise<number[]> {
+    useDatabase(f);
+    const { locks, tracked, running } = await startRecipe(tracking);
+    const { answer } = await startRecipe(chat, {
+      modules: { holdfast: { ...holdfast, createLocks: () => locks } },
+      globals: { tracked },
+    });
+    const lengths = replySeconds.map(() => 0);
+    for (const [index, seconds] of replySeconds.entries()) {
+      async function save([, reply]: UIMessage[]) {
+        lengths[index] = reply?.parts.find((part) => part.type === "text")?.text.length ?? 0;
+      }
+      const thread = { id: `${index}`, load: async () => [], save };
+      const message = { id: "1", role: "user", parts: [{ type: "text", text: "Hello" }] };
+      const response = await answer(thread, message, modelTaking(seconds));
+      await response.body.cancel();
+    }
+
+    const until = AbortSignal.timeout(25_000);
+    await Promise.race([Promise.allSettled(running), sleep(24_000)]);
+    await locks.close({ until });
+    expect(running.size).toBe(0);
+    return lengths;
+  }
+
+  it("saves every reply in full if it ends within the grace period", async () => {
+    expect(await shutDownDuring(1, 10, 20)).toEqual([1, 10, 20]);
+  });
+
+  it("saves the start of a reply that outlasts the grace period", async () => {
+    expect(await shutDownDuring(60)).toEqual([expect.toBeOneOf([22, 23, 24])]);
+  });
+});
