@@ -4,7 +4,7 @@ const client = createClient({
   url: document.documentElement.dataset.locks,
   // Your server signs a token for the locks this user can acquire.
   async getToken() {
-    const response = await fetch("lock-token", { method: "POST" });
+    const response = await fetch("/lock-token", { method: "POST" });
     if (!response.ok) throw new Error(`token request failed: ${response.status}`);
     return response.text();
   },

@@ -55,8 +55,8 @@ class WebLockManager {
  * @throws TypeError, RangeError for invalid options.
  * @example
  * ```ts
- * const manager = createLockManager(createLocks({ store: restStore({ url, token }) }));
- * await manager.request("invoice:42", async (lock) => charge(lock.fence));
+ * const manager = createLockManager(createLocks());
+ * await manager.request("payout:42", async (lock) => charge(lock.fence));
  * ```
  */
 export function createLockManager(locks: LocksBelow, options?: LockManagerOptions): LockManager {

@@ -65,7 +65,7 @@ export interface LockManager {
    * @throws The signal's reason if it aborts before the lock is acquired.
    * @example
    * ```ts
-   * await manager.request("invoice:42", async (lock) => charge(lock.fence));
+   * await manager.request("payout:42", async (lock) => charge(lock.fence));
    * ```
    */
   request<T>(name: string, callback: LockGrantedCallback<T, Lock>): Promise<Awaited<T>>;

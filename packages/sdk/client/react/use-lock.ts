@@ -52,9 +52,13 @@ export type UseLock = LockState &
  * @example
  * ```tsx
  * const lock = useLock(`document:${id}`);
- * if (lock.status === "held") return <Editor fence={lock.lease.fence} />;
- * if (lock.status !== "waiting") return <p>{lock.status}</p>;
- * return <p>{lock.position ? `${lock.holder?.user ?? "Somebody"} is editing` : "Connecting…"}</p>;
+ * // Keep the field mounted in every state, or its text is lost when the lease ends.
+ * return (
+ *   <>
+ *     <textarea key={id} readOnly={lock.status !== "held"} />
+ *     <p>{lock.status === "waiting" && lock.holder ? `${lock.holder.user ?? "Somebody"} is editing` : lock.status}</p>
+ *   </>
+ * );
  * ```
  */
 export function useLock(
