@@ -1,6 +1,7 @@
 # The lock service with its dashboard (docs/guides/service/README.md):
 #   docker build -t holdfast .
-#   docker run -p 8787:8787 -e HOLDFAST_API_KEY -e UPSTASH_REDIS_REST_URL -e UPSTASH_REDIS_REST_TOKEN holdfast
+#   docker run -p 8787:8787 --env-file secrets.env holdfast
+# Put the key, the database, and all other settings in that file. Without a database, each container has its own locks.
 FROM node:24-slim AS build
 WORKDIR /source
 COPY . .
