@@ -1,0 +1,63 @@
+import type { Hono } from "hono";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { loadRecipe } from "./fault-injection/load-recipe.ts";
+
+const MINUTE_MS = 60_000;
+const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+const load = (id: string, edits: Record<string, string>) =>
+  loadRecipe(id, { runs: "once", call: undefined, edits });
+
+/** Replaces the placeholder authentication with one that gives each tenant its own host name. */
+const tenantFromHost = { "await next();": 'c.set("tenantId", new URL(c.req.url).hostname); await next();' };
+const routes = {
+  "/payments": await load("service-hono-once-per-key", tenantFromHost),
+  "/orders": await load("service-hono-timeout", tenantFromHost),
+};
+const startSlowOrders = await load("service-hono-timeout", {
+  "return c.json": "await work(); return c.json",
+  'orders:${c.get("userId")}`': "$&, lockOptions",
+});
+
+const post = (app: Hono, url: string, key = "order-42") =>
+  app.request(url, { method: "POST", headers: { "idempotency-key": key } });
+
+onEveryEngine("the Hono guide's samples", (f) => {
+  beforeEach(() => {
+    vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
+    vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
+    vi.stubEnv("HOLDFAST_NAMESPACE", f.name());
+    vi.spyOn(console, "log").mockImplementation(() => {});
+  });
+  afterEach(() => {
+    vi.unstubAllEnvs();
+    vi.restoreAllMocks();
+  });
+
+  it.each(Object.entries(routes))(
+    "%s runs once per tenant if a user sends two tenants the same key",
+    async (path, start) => {
+      const { app } = await start({ modules: {}, globals: {} });
+      const send = async (tenant: string) => {
+        const { status, headers } = await post(app, `https://${tenant}.test${path}`);
+        return headers.has("idempotent-replayed") ? "replayed" : status;
+      };
+      expect([await send("acme"), await send("globex"), await send("acme")]).toEqual([201, 201, "replayed"]);
+    },
+  );
+
+  it.each([
+    ["keeps", 4.9, {}, 1],
+    ["loses", 5.1, {}, 2],
+    ["keeps", 23.9 * 60, { maxHoldMs: 24 * 60 * MINUTE_MS, ttlMs: 60 * MINUTE_MS }, 1],
+  ])("a handler %s its lock after %d minutes with the options %j", async (_, minutes, lockOptions, runs) => {
+    const handlers = Promise.withResolvers<void>();
+    const work = vi.fn(() => handlers.promise);
+    const { app } = await startSlowOrders({ modules: {}, globals: { work, lockOptions } });
+    const first = post(app, "/orders", "order-41");
+    await sleep(minutes * MINUTE_MS);
+    await Promise.all([first, post(app, "/orders")]);
+    handlers.resolve();
+    expect(work).toHaveBeenCalledTimes(runs);
+  });
+});
