@@ -257,6 +257,43 @@ describe("the Durable Object guide", { timeout: 120_000 }, () => {
     await vi.waitFor(async () => expect(await call()).toMatch(/^fencing token \d{16}$/m), WAIT_OPTIONS);
   });
 
+  it("staging doesn't share production's locks if it binds to its own copy of the second Worker", async () => {
+    const stagingName = /`--name (\S+)`/.exec(page)?.[1] ?? "shop-holdfast";
+    const configFor = (scriptName: string) =>
+      `{ "name": "shop", "compatibility_date": "2026-11-02", ${shown("binding.jsonc").replace("shop-holdfast", scriptName)} }`;
+    const project = await createProject({
+      ...filesOf("holdfast/index.js", "holdfast/wrangler.jsonc"),
+      "production.jsonc": configFor("shop-holdfast"),
+      "staging.jsonc": configFor(stagingName),
+      "locks.js": shown("src/lib/server/locks.js").replace("cloudflare:workers", "./platform.js"),
+      "platform.js": `
+        import { getPlatformProxy } from "wrangler";
+        export const { env, dispose } = await getPlatformProxy({ configPath: process.argv[2] });
+        export const waitUntil = () => {};`,
+      "call.js": `
+        import { dispose } from "./platform.js";
+        import { getLocks } from "./locks.js";
+        console.log(await getLocks().tryAcquire("invoice:42", { ttlMs: 600_000 }) ? "acquired" : "held");
+        await dispose();
+        process.exit();`,
+    });
+    for (const name of new Set(["shop-holdfast", stagingName]))
+      await startWranglerDev(project, "-c", "holdfast/wrangler.jsonc", "--name", name);
+    const call = async (config: string) => {
+      // A call fails until Wrangler has registered the second Worker.
+      const { stdout } = await vi.waitFor(
+        () => execute(process.execPath, ["call.js", config], project),
+        WAIT_OPTIONS,
+      );
+      return stdout.trim().split("\n").at(-1);
+    };
+    expect([
+      await call("production.jsonc"),
+      await call("production.jsonc"),
+      await call("staging.jsonc"),
+    ]).toEqual(["acquired", "held", "acquired"]);
+  });
+
   it("migrating namespaces runs each key once and keeps locks exclusive while two deployments overlap", async () => {
     const project = await createProject({
       ...filesOf("wrangler.jsonc", "src/move.ts"),

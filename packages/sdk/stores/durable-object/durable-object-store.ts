@@ -50,7 +50,7 @@ const REQUEST_TIMEOUT_MS = 5000;
  * that error instead, because a build may import your modules without bindings.
  * @example
  * ```ts
- * const locks = createLocks({ store: durableObjectStore(env.HOLDFAST) });
+ * const locks = createLocks({ store: durableObjectStore(env.HOLDFAST), waitUntil: (work) => ctx.waitUntil(work) });
  * ```
  *
  * Wrappers accept a function that receives the handler's arguments:

@@ -1,0 +1,39 @@
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { createOnce } from "../../packages/sdk/once/index.ts";
+import { DAY_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
+import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
+import { loadRecipe } from "./fault-injection/load-recipe.ts";
+
+// Uses the memory store in place of the binding, so days can pass. durable-object-guide.tools.test.ts uses workerd.
+
+const load = async (id: string, globals = {}) =>
+  (await loadRecipe(id, { runs: "once", call: undefined }))({ modules: {}, globals });
+const log = vi.fn();
+const { default: worker } = await load("durable-object-worker", { console: { log } });
+const { onceInBoth } = await load("durable-object-once-in-both");
+
+beforeEach(() => void vi.useFakeTimers({ toFake: ["Date"] }));
+afterEach(() => void vi.useRealTimers());
+const skipDays = (days: number) => vi.setSystemTime(Date.now() + days * DAY_MS);
+
+it("the Durable Object guide's webhook skips an event that's resent after 30 days, but not after 32", async () => {
+  const env = { HOLDFAST: memoryStore() };
+  const runs = [];
+  for (const days of [0, 30, 2]) {
+    skipDays(days);
+    const request = new Request("https://shop.test/webhook", { method: "POST", body: '{"id":"evt_1"}' });
+    await worker.fetch(request, env, { waitUntil() {} });
+    runs.push(log.mock.calls.length);
+  }
+  expect(runs).toEqual([1, 1, 2]);
+});
+
+it("the Durable Object guide's migration skips an event that's resent after 30 days, with or without the old call", async () => {
+  const [store, work] = [memoryStore(), vi.fn(async () => {})];
+  const [newOnce, oldOnce] = [createOnce({ store, namespace: "tenant-1" }), createOnce({ store })];
+  await onceInBoth(newOnce, oldOnce, "payments:evt_1", work);
+  skipDays(30);
+  await onceInBoth(newOnce, oldOnce, "payments:evt_1", work);
+  await newOnce("payments:evt_1", work);
+  expect(work).toHaveBeenCalledOnce();
+});
