@@ -8,8 +8,21 @@ import { writePageModules } from "./write-snippet-modules.ts";
 
 const { path } = writePageModules(["docs/guides/workflow-lock.md"]);
 const startServer = await loadRecipe("workflow-lock", { runs: "in turn", call: undefined });
+const startPatientServer = await loadRecipe("workflow-lock", {
+  runs: "in turn",
+  call: undefined,
+  edits: { "limit: 20": "limit: 40" },
+});
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const IMPORT_URL = "https://importer.test";
+const MINUTE_MS = 60_000;
+
+/** Node's own `AbortSignal.timeout` doesn't follow virtual time. */
+function timeout(ms: number): AbortSignal {
+  const controller = new AbortController();
+  setTimeout(() => controller.abort(new Error("timed out")), ms);
+  return controller.signal;
+}
 
 interface StepConfig {
   readonly retries?: { readonly limit: number; readonly delay: number; readonly backoff?: string };
@@ -60,7 +73,7 @@ onEveryEngine("the Cloudflare Workflows sample", (f) => {
   }
 
   it("waits for a crashed instance's lease to expire and then runs", async () => {
-    await f.client().locks.acquire("import", { ttlMs: 600_000 });
+    await f.client().locks.acquire("import", { ttlMs: 900_000 });
     expect(await runImport("after-a-dead-one")).toEqual([200]);
   });
 
@@ -113,6 +126,61 @@ onEveryEngine("the Cloudflare Workflows sample", (f) => {
       expect([wasHeldAfterClose, await isHeld()]).toEqual([true, false]);
     },
   );
+
+  /** Runs one instance, whose requests go to `importer`. Returns "done" or the error's message. */
+  async function runWith(importer: (signal?: AbortSignal) => Promise<Response>, start = startServer) {
+    const { Import } = await start({
+      modules: { "cloudflare:workers": workersModule() },
+      globals: {
+        AbortSignal: { timeout },
+        fetch: (_: string, init: { signal?: AbortSignal }) => importer(init.signal),
+      },
+    });
+    return new Import().run({ payload: { url: IMPORT_URL } }, step).then(
+      () => "done",
+      ({ message }: Error) => message,
+    );
+  }
+
+  it("keeps the lease for its last retry if every earlier attempt fails after almost nine minutes", async () => {
+    let attempts = 0;
+    const importer = async () => {
+      await sleep(9 * MINUTE_MS - 1000);
+      return new Response(null, { status: ++attempts < 6 ? 500 : 200 });
+    };
+    expect([await runWith(importer), attempts]).toEqual(["done", 6]);
+  });
+
+  it("cancels a request before the step times out or another instance starts if the importer hangs", async () => {
+    const requests: { startedAt: number; endedAt: number }[] = [];
+    const importer = async (signal?: AbortSignal) => {
+      const startedAt = Date.now();
+      await new Promise((resolve) => {
+        setTimeout(resolve, requests.length === 0 ? 20 * MINUTE_MS : 1000);
+        signal?.addEventListener("abort", resolve);
+      });
+      requests.push({ startedAt, endedAt: Date.now() });
+      signal?.throwIfAborted();
+      return new Response();
+    };
+    expect(await Promise.all([runWith(importer), runWith(importer)])).toEqual(["done", "done"]);
+    for (const [i, { startedAt, endedAt }] of requests.entries()) {
+      expect(startedAt).toBeGreaterThanOrEqual(requests[i - 1]?.endedAt ?? 0);
+      expect(endedAt - startedAt).toBeLessThan(10 * MINUTE_MS);
+    }
+  });
+
+  it.each([
+    [21, "as printed", startServer],
+    [25, "raised", startPatientServer],
+  ])("runs %i of 25 instances that start together if the retry limit is %s", async (count, _, start) => {
+    const importer = () => sleep(2000).then(() => new Response());
+    const outcomes = await Promise.all(Array.from({ length: 25 }, () => runWith(importer, start)));
+    expect(outcomes.sort().reverse()).toEqual([
+      ...Array(count).fill("done"),
+      ...Array(25 - count).fill("another import is running"),
+    ]);
+  });
 
   it("retries the import after a 500 response", async () => {
     expect(await runImport("refused-at-first", [500])).toEqual([500, 200]);
