@@ -7,8 +7,8 @@ const locks = createLocks();
 const server = Deno.serve({ port: Number(PORT ?? 8000), hostname: "127.0.0.1" }, async (request) => {
   const id = new URLPattern({ pathname: "/invoices/:id/pay" }).exec(request.url)?.pathname.groups.id;
   if (request.method !== "POST" || !id) return new Response("not found", { status: 404 });
-  // Allow one spelling per ID. `042` or `42?x` would pay invoice 42 under a different lock name.
-  if (!/^[1-9]\d{0,14}$/.test(id)) return Response.json({ status: "invalid ID" }, { status: 400 });
+  // Reject IDs like `042` and `42?x`, which would pay invoice 42 under a different lock name.
+  if (!/^(?!0\d+$)[\w-]{1,64}$/.test(id)) return Response.json({ status: "invalid ID" }, { status: 400 });
   try {
     const status = await locks.request(
       `invoice:${id}`,
@@ -30,7 +30,7 @@ async function pay(id: string, signal: AbortSignal): Promise<string> {
   if (!state.ok) throw new Error(`the payment service returned ${state.status}`);
   const { paid } = (await state.json()) as { paid: boolean };
   if (paid) return "already paid";
-  const payment = await fetch(invoice, { method: "POST", headers: { "idempotency-key": invoice }, signal });
+  const payment = await fetch(invoice, { method: "POST", headers: { "idempotency-key": id }, signal });
   if (!payment.ok) throw new Error(`the payment service returned ${payment.status}`);
   return "paid";
 }

@@ -4,7 +4,6 @@ import { createLocks, type Locks, restStore } from "../../packages/sdk/core/inde
 import { type AppProcess, type Payments, startApp, startPayments } from "./start-example-apps.ts";
 
 const TOKEN = "test-token";
-const [BUSY, PAID, SLOW] = ["1", "2", "3"];
 
 describe("the Deno Deploy example on SIGINT, with 5 seconds before it's killed", { timeout: 60_000 }, () => {
   let gateway: Gateway;
@@ -36,25 +35,25 @@ describe("the Deno Deploy example on SIGINT, with 5 seconds before it's killed",
 
   it("finishes the payment in progress, and returns 500 to requests waiting for a lock", async () => {
     const pay = await start();
-    await using _busy = await locks.acquire(`invoice:${BUSY}`);
-    const waiting = pay(BUSY);
-    await vi.waitFor(async () => expect((await locks.inspect(`invoice:${BUSY}`)).waiting).toBe(1));
-    const paying = pay(PAID);
-    await payments.chargeStarted(PAID);
+    await using _busy = await locks.acquire("invoice:busy");
+    const waiting = pay("busy");
+    await vi.waitFor(async () => expect((await locks.inspect("invoice:busy")).waiting).toBe(1));
+    const paying = pay("paid");
+    await payments.chargeStarted("paid");
     await app.end("SIGINT");
     expect(await Promise.all([paying, waiting])).toEqual([200, 500]);
-    expect(payments.charges(PAID)).toBe(1);
-    expect(await locks.inspect(`invoice:${PAID}`)).toMatchObject({ held: false });
-    expect(await locks.inspect(`invoice:${BUSY}`)).toMatchObject({ waiting: 0 });
+    expect(payments.charges("paid")).toBe(1);
+    expect(await locks.inspect("invoice:paid")).toMatchObject({ held: false });
+    expect(await locks.inspect("invoice:busy")).toMatchObject({ waiting: 0 });
   });
 
   it("releases the lock of a payment that hangs", async () => {
     const pay = await start();
-    payments.stall(SLOW);
-    const paying = pay(SLOW);
-    await payments.chargeStarted(SLOW);
+    payments.stall("slow");
+    const paying = pay("slow");
+    await payments.chargeStarted("slow");
     await app.end("SIGINT");
     await paying;
-    expect(await locks.inspect(`invoice:${SLOW}`)).toMatchObject({ held: false });
+    expect(await locks.inspect("invoice:slow")).toMatchObject({ held: false });
   });
 });

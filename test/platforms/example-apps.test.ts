@@ -41,13 +41,13 @@ describe.skipIf(realRedis() === null)("", () => {
 });
 
 function platforms(title: string, starts: Record<string, Start>): void {
-  describe.concurrent.each(Object.entries(starts))(`%s ${title}`, { timeout: 60_000 }, (_platform, start) => {
+  describe.concurrent.each(Object.entries(starts))(`%s ${title}`, { timeout: 60_000 }, (platform, start) => {
     const stack = new AsyncDisposableStack();
     let payments: Payments;
     let app: App;
     let locks: Locks;
     let ids = 0;
-    const id = () => String(++ids);
+    const id = () => `${platform.replaceAll(/\W/g, "")}${++ids}`;
     const post = (invoice: string) => fetch(`${app.url}/invoices/${invoice}/pay`, { method: "POST" });
 
     beforeAll(async () => {

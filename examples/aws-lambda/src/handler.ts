@@ -12,8 +12,8 @@ export async function handler(
   context: { getRemainingTimeInMillis(): number },
 ) {
   const { id } = event.pathParameters;
-  // Reject IDs like `42?x`, which would pay invoice 42 under a different lock name.
-  if (!/^[\w-]{1,64}$/.test(id)) return { statusCode: 400, body: "invalid ID" };
+  // Reject IDs like `042` and `42?x`, which would pay invoice 42 under a different lock name.
+  if (!/^(?!0\d+$)[\w-]{1,64}$/.test(id)) return { statusCode: 400, body: "invalid ID" };
   // Leave 3 s for the payment. Set `ttlMs` to the function's timeout (10 s here), so a killed run frees the lock soon.
   const waitMs = Math.min(5000, context.getRemainingTimeInMillis() - 3000);
   try {

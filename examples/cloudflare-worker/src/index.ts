@@ -11,8 +11,8 @@ export default {
   async fetch(request, { PAYMENTS_URL }) {
     const id = new URLPattern({ pathname: "/invoices/:id/pay" }).exec(request.url)?.pathname.groups.id;
     if (request.method !== "POST" || !id) return new Response("not found", { status: 404 });
-    // Allow one spelling per ID. `042` or `42?x` would pay invoice 42 under a different lock name.
-    if (!/^[1-9]\d{0,14}$/.test(id)) return Response.json({ status: "invalid ID" }, { status: 400 });
+    // Reject IDs like `042` and `42?x`, which would pay invoice 42 under a different lock name.
+    if (!/^(?!0\d+$)[\w-]{1,64}$/.test(id)) return Response.json({ status: "invalid ID" }, { status: 400 });
     try {
       const status = await locks.request(
         `invoice:${id}`,

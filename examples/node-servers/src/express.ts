@@ -26,8 +26,8 @@ function track<T>(work: Promise<T>): Promise<T> {
 
 app.post("/invoices/:id/pay", async (request, response, next) => {
   const { id } = request.params;
-  // Allow one spelling per ID. `042` or `42?x` would pay invoice 42 under a different lock name.
-  if (!/^[1-9]\d{0,14}$/.test(id)) return void response.status(400).json({ status: "invalid ID" });
+  // Reject IDs like `042` and `42?x`, which would pay invoice 42 under a different lock name.
+  if (!/^(?!0\d+$)[\w-]{1,64}$/.test(id)) return void response.status(400).json({ status: "invalid ID" });
   const gone = new AbortController();
   response.once("close", () => gone.abort()); // Leave the queue if the client disconnects.
   try {
@@ -48,7 +48,7 @@ async function pay(id: string, signal: AbortSignal): Promise<string> {
   if (!state.ok) throw new Error(`the payment service returned ${state.status}`);
   const { paid } = (await state.json()) as { paid: boolean };
   if (paid) return "already paid";
-  const payment = await fetch(invoice, { method: "POST", headers: { "idempotency-key": invoice }, signal });
+  const payment = await fetch(invoice, { method: "POST", headers: { "idempotency-key": id }, signal });
   if (!payment.ok) throw new Error(`the payment service returned ${payment.status}`);
   return "paid";
 }

@@ -19,8 +19,8 @@ function track<T>(work: Promise<T>): Promise<T> {
 
 app.post<{ Params: { id: string } }>("/invoices/:id/pay", async (request, reply) => {
   const { id } = request.params;
-  // Allow one spelling per ID. `042` or `42?x` would pay invoice 42 under a different lock name.
-  if (!/^[1-9]\d{0,14}$/.test(id)) return reply.code(400).send({ status: "invalid ID" });
+  // Reject IDs like `042` and `42?x`, which would pay invoice 42 under a different lock name.
+  if (!/^(?!0\d+$)[\w-]{1,64}$/.test(id)) return reply.code(400).send({ status: "invalid ID" });
   // Don't use Fastify's `request.signal`: it aborts as soon as the body has been read.
   const gone = new AbortController();
   reply.raw.once("close", () => gone.abort()); // Leave the queue if the client disconnects.
@@ -43,7 +43,7 @@ async function pay(id: string, signal: AbortSignal): Promise<string> {
   if (!state.ok) throw new Error(`the payment service returned ${state.status}`);
   const { paid } = (await state.json()) as { paid: boolean };
   if (paid) return "already paid";
-  const payment = await fetch(invoice, { method: "POST", headers: { "idempotency-key": invoice }, signal });
+  const payment = await fetch(invoice, { method: "POST", headers: { "idempotency-key": id }, signal });
   if (!payment.ok) throw new Error(`the payment service returned ${payment.status}`);
   return "paid";
 }

@@ -46,7 +46,7 @@ it.skipIf(!RUNS_ALL_TESTS || realRedis() === null)(
       using _app = { [Symbol.dispose]: () => void (pid && process.kill(-pid, "SIGKILL")) };
 
       const pay = async () =>
-        (await (await fetch(`${url}/invoices/${port}/pay`, { method: "POST" })).json()).status;
+        (await (await fetch(`${url}/invoices/${app}/pay`, { method: "POST" })).json()).status;
       expect((await Promise.all([pay(), pay()])).sort(), app).toEqual(["already paid", "paid"]);
     }
   },
