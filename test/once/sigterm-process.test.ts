@@ -20,20 +20,23 @@ const CART = "1,2,3,4,5,6,7,8,9,10";
 const { path, write } = writePageModules(["docs/guides/locks.md"]);
 const toSource = (_: string, subpath: string) =>
   JSON.stringify(new URL(`../../packages/${ENTRIES[`.${subpath}`]}`, import.meta.url).href);
-write("server.ts", readFileSync(path("stopping-server.ts"), "utf8").replace(/"holdfast([\w/]*)"/g, toSource));
+const sample = readFileSync(path("stopping-server.ts"), "utf8").replace(/"holdfast([\w/]*)"/g, toSource);
+// Shorten the drain but not the deadline, so the clients can close while handlers are still running.
+if (!sample.includes("sleep(drainMs)")) throw new Error("The sample no longer has sleep(drainMs).");
+write("server.ts", sample.replace("sleep(drainMs)", "sleep(Number(process.argv.at(-1)))"));
 
 /** Booking acquires a lock, ignores its signal, and first rotates a refresh token. The cart loop honors its signal. */
 const PROGRAM = write(
   "main.ts",
   `import { setTimeout as sleep } from "node:timers/promises";
   import { locks, once, serve } from "./server.ts";
-  const [provider, tokenKey, cartKey, drainMs] = process.argv.slice(2);
+  const [provider, tokenKey, cartKey] = process.argv.slice(2);
   const ask = async (path) => (await fetch(provider + path)).text();
   const refresh = () => locks.update(tokenKey, (token) => ask("/token/" + token));
   const server = serve(0, async (order) => {
     await once(tokenKey, refresh, { keepForMs: 0 });
     return locks.request("order:" + order, () => ask("/parcel/" + order));
-  }, Number(drainMs));
+  });
   const [app] = server.listeners("request");
   app.get("/report", async (_, response) => {
     response.flushHeaders();

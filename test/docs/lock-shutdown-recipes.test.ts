@@ -1,0 +1,119 @@
+import { afterEach, describe, expect, it, vi } from "vitest";
+import { createLocks, lockedResponse } from "../../packages/sdk/core/index.ts";
+import { onEveryEngine } from "../support/fixture.ts";
+import { sleep } from "./fault-injection/mock-external-service.ts";
+import { mockEnvironment } from "./fault-injection/platform-mocks.ts";
+import { Caller } from "./fault-injection/simulated-callers.ts";
+import { Shutdown } from "./fault-injection/simulated-shutdown.ts";
+import { loadSample, QUIET, useEmptyDatabase } from "./lock-guide-helpers.ts";
+
+const server = await loadSample("locks-book-parcel");
+const trackingServer = await loadSample("locks-book-parcel", {
+  "[drained,": "[drained.then(tracked.finished),",
+  "export function serve": "export const tracked = trackRequests(locks);\nexport function serve",
+});
+const tracker = await loadSample("locks-track-requests");
+const leader = await loadSample("leader", { "createLocks().election": "locks.election" });
+
+onEveryEngine("graceful shutdown in the locks guides", (f) => {
+  useEmptyDatabase(f);
+  afterEach(() => void vi.clearAllTimers());
+
+  async function start(sample = server) {
+    const shutdown = new Shutdown();
+    const { modules, globals } = mockEnvironment(() => {}, shutdown);
+    const { trackRequests } = await tracker(QUIET);
+    const quiet = { ...console, error() {} };
+    const app = await sample({ modules, globals: { ...globals, trackRequests, console: quiet } });
+    return { app, shutdown };
+  }
+
+  /** Sends SIGTERM during a booking whose client has disconnected. */
+  async function stopWhileBooking(drainMs: number, bookingMs: number) {
+    const { app, shutdown } = await start();
+    const [book, caller] = [vi.fn(() => sleep(bookingMs).then(() => "parcel")), new Caller()];
+    caller.send(app.serve(3000, book, drainMs), "/shipments").catch(() => {});
+    await vi.waitFor(() => expect(book).toHaveBeenCalled());
+    caller.disconnect();
+    const startedAt = Date.now();
+    await shutdown.terminate();
+    return Date.now() - startedAt;
+  }
+
+  it("the server finishes a 50-second booking if drainMs is 55 seconds", async () => {
+    await stopWhileBooking(55_000, 50_000);
+    expect(await f.gateway.command("GET", "parcel-of:42")).toBe("parcel");
+  });
+
+  it.each([
+    [5000, 10_000],
+    [24_000, 30_000],
+  ])(
+    "with a drainMs of %i, the server releases a hung booking's locks within %i ms",
+    async (drainMs, killMs) => {
+      vi.spyOn(console, "error").mockImplementation(() => {});
+      expect(await stopWhileBooking(drainMs, 600_000)).toBeLessThan(killMs);
+      const { locks } = await f.client().locks.list();
+      expect(locks.filter(({ held }) => held)).toEqual([]);
+    },
+  );
+
+  it("the server books one parcel if an order is sent again after 29 days", async () => {
+    const book = vi.fn(async () => "parcel");
+    const http = (await start()).app.serve(3000, book);
+    expect((await new Caller().send(http, "/shipments")).status).toBe(201);
+    await sleep(29 * 86_400_000);
+    expect((await new Caller().send(http, "/shipments")).status).toBe(201);
+    expect(book).toHaveBeenCalledOnce();
+  });
+
+  describe("a server that tracks its requests", () => {
+    it("finishes a request and five streamed bodies after their clients have disconnected", async () => {
+      const { app, shutdown } = await start(trackingServer);
+      app.serve(3000, async () => "parcel");
+      const wasAborted: boolean[] = [];
+      const work = (ms: number, signal: AbortSignal) => sleep(ms).then(() => wasAborted.push(signal.aborted));
+      const paying = app.tracked.request(f.name(), ({ signal }: Request) => work(5000, signal));
+      for (let i = 0; i < 5; i++) {
+        const response = await lockedResponse(app.tracked, f.name(), ({ signal }) => {
+          const start = (body: ReadableStreamDefaultController) =>
+            work(20_000, signal).then(() => body.close());
+          return new Response(new ReadableStream({ start }));
+        });
+        void response.body?.cancel();
+      }
+      await shutdown.terminate();
+      expect([wasAborted, await paying]).toEqual([Array(6).fill(false), 1]);
+    });
+
+    it("passes on a request's error, and then exits without waiting", async () => {
+      const { app, shutdown } = await start(trackingServer);
+      app.serve(3000, async () => "parcel");
+      await expect(app.tracked.request(f.name(), () => Promise.reject(new Error("503")))).rejects.toThrow(
+        "503",
+      );
+      expect(await Promise.race([shutdown.terminate().then(() => "exited"), sleep(1000)])).toBe("exited");
+    });
+  });
+
+  it.each([
+    ["after", "awaits lead before it closes the client", true],
+    ["before", "closes the client first", false],
+  ])("a standby leads %s the leader has finished if the leader %s", async (when, _, awaitsLead) => {
+    const [locks, stop, events] = [createLocks(), new AbortController(), [] as string[]];
+    const { lead } = await leader({ modules: {}, globals: { locks } });
+    const leading = lead(async (signal: AbortSignal) => {
+      await new Promise((resolve) => signal.addEventListener("abort", resolve));
+      await sleep(20_000);
+      events.push("finished");
+    }, stop.signal);
+    await sleep(1000);
+    const standby = f.client().locks.request("indexer", { waitMs: 60_000 }, () => events.push("standby"));
+
+    stop.abort();
+    if (awaitsLead) await leading;
+    await locks.close({ until: AbortSignal.timeout(25_000) });
+    await Promise.all([leading, standby]);
+    expect(events).toEqual(when === "after" ? ["finished", "standby"] : ["standby", "finished"]);
+  });
+});
