@@ -55,7 +55,8 @@ export interface Locks extends Mutexes {
   /**
    * Acquires 1 to 100 locks as a single lease, all or nothing. Takes one request if all are free. Otherwise, it waits
    * for them in a fixed order, so two `acquireAll` calls can't deadlock. Locks on different Redis Cluster nodes are
-   * always acquired in that order. `lease.fence` is the highest of their fencing tokens.
+   * always acquired in that order. `lease.fence` is the highest of their fencing tokens. As with `acquire`, the lease
+   * renews only if you pass `renew`.
    *
    * @throws The same errors as `acquire`, and `invalid-argument` for `within`, `steal`, or `onPlace`.
    */
@@ -105,8 +106,8 @@ export interface Locks extends Mutexes {
    *
    * @example
    * ```ts
-   * const latch = locks.latch("import:42", { count: 3 });
-   * await latch.countDown(); // in each of the three workers
+   * const latch = locks.latch("import:42", { count: 3, keepMs: 86_400_000 });
+   * await latch.countDown(1, { attemptId: `import-part-${part}` }); // in each of the three workers
    * await latch.wait({ waitMs: 60_000 }); // in the process that continues after them
    * ```
    */

@@ -31,7 +31,10 @@ export interface LockAcquireConfig {
 export interface LockCreateConfig {
   /** The lock name, 1 to 512 UTF-16 code units. */
   readonly id: string;
-  /** An `@upstash/redis` client, its URL and token, a store, or locks (to set a namespace or `waitUntil`). */
+  /**
+   * Locks from `createLocks`, an `@upstash/redis` client, its URL and token, or a store. Pass locks to set a namespace
+   * or `waitUntil`. With an `@upstash/redis` client or a URL, `HOLDFAST_NAMESPACE` is ignored.
+   */
   readonly redis: LockSource;
   /** How long the lock is held unless extended. Range: 10 to 86,400,000 ms. Default: 10,000. */
   readonly lease?: number;
@@ -67,9 +70,10 @@ const RETRY_WINDOW_MS = 4300;
  *
  * @example
  * ```ts
+ * import { createLocks } from "holdfast";
  * import { Lock } from "holdfast/compat/upstash-lock";
  *
- * const lock = new Lock({ id: "unique-lock-id", redis: Redis.fromEnv() });
+ * const lock = new Lock({ id: "unique-lock-id", redis: createLocks() });
  * if (await lock.acquire()) {
  *   await criticalSection();
  *   await lock.release();

@@ -34,7 +34,7 @@ export interface CampaignOptions {
  * then.
  *
  * Stop leading when `signal` aborts. Send `fence` with every write, because a paused process only learns afterward that
- * it was replaced.
+ * it was replaced. Closing the client ends the leadership immediately, even with `until`, so finish the work first.
  */
 export interface Leadership extends AsyncDisposable {
   /** The fencing token, a safe integer greater than every previous leader's. */

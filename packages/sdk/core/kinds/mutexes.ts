@@ -76,7 +76,8 @@ export interface Mutexes extends AsyncDisposable {
    *
    * A running callback keeps its lock until the `until` signal aborts. Lease signals abort immediately, except in
    * `update` and `transaction`, where they abort with `until`. Those callbacks then get half a second to clean up, but
-   * their results aren't written.
+   * their results aren't written. A lease without a callback, such as one from `acquire` or a leadership, doesn't wait
+   * for `until`, so finish its work first.
    *
    * If a lease was serialized to JSON and has no running callback, this client stops renewing it and leaves it to its
    * adopter.

@@ -17,13 +17,14 @@ export interface FoundingOptions
 
 /**
  * Initializes a quorum so its nodes can vote immediately. Otherwise they wait for `maxTtlMs`, because a new node looks
- * like one that lost its data. Call it only while no locks are held, because it also ends the waiting period for
- * restarted nodes. It's idempotent.
+ * like one that lost its data. Call it from a setup script while no locks are held, and never when your app starts,
+ * because it also ends the waiting period for restarted nodes, which could then grant a held lock. It's idempotent.
  *
  * @throws HoldfastError `unavailable` if a node doesn't respond (run it again), or `invalid-argument` if two nodes are
  * the same database.
  * @example
  * ```ts
+ * // In a setup script that you run manually:
  * await foundQuorum([restStore(a), restStore(b), restStore(c)], { namespace: "billing" });
  * ```
  */

@@ -34,8 +34,12 @@ export type UpstashStoreOptions = StoreTiming;
  * Replies are read unmodified, regardless of client options. Waiters are notified over an event stream using the same
  * URL and token. With a custom requester (`new Redis({ request })`), they poll instead.
  *
- * Unless you set `readYourWrites: false`, a holder that reads through this client sees the previous holder's writes,
- * even from a replica. To guarantee this, waiters confirm even short leases, which costs a round trip.
+ * Unless you set `readYourWrites: false`, the client receives the lock's sync token, so a holder that reads through it
+ * usually sees the previous holder's writes, even from a replica. To get that token, waiters confirm even short leases,
+ * which costs a round trip. This isn't a guarantee, because a slow response, even to a renewal, can replace the token
+ * with an older one. Where a stale read would cause harm, use `locks.update`, `locks.transaction`, or a guard.
+ *
+ * The store also changes your client to ignore an empty sync token, so an aborted request doesn't erase the current one.
  *
  * The client's errors omit the HTTP status. After an unrecognized error from a proxy, the store sends a `PING` directly
  * to the client's URL to find out whether the server is down.
