@@ -56,6 +56,7 @@ onEveryEngine("the locks guide's background job", (f) => {
   it("does the work once if two workers receive the message", async () => {
     const { worker, otherWorker, message, work } = await handOver();
     await Promise.allSettled([worker.runJob(message, work), otherWorker.runJob(message, work)]);
+    expect(work).toHaveBeenCalledOnce();
     await otherWorker.runJob(message, work);
     expect(work).toHaveBeenCalledOnce();
   });

@@ -62,7 +62,8 @@ onEveryEngine("graceful shutdown in the locks guides", (f) => {
     const book = vi.fn(async () => "parcel");
     const http = (await start()).app.serve(3000, book);
     expect((await new Caller().send(http, "/shipments")).status).toBe(201);
-    await sleep(29 * 86_400_000);
+    // One timer can't last this long.
+    for (let day = 0; day < 29; day++) await sleep(86_400_000);
     expect((await new Caller().send(http, "/shipments")).status).toBe(201);
     expect(book).toHaveBeenCalledOnce();
   });

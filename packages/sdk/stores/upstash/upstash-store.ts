@@ -39,7 +39,7 @@ export type UpstashStoreOptions = StoreTiming;
  * which costs a round trip. This isn't a guarantee, because a slow response, even to a renewal, can replace the token
  * with an older one. Where a stale read would cause harm, use `locks.update`, `locks.transaction`, or a guard.
  *
- * The store also changes your client to ignore an empty sync token, so an aborted request doesn't erase the current one.
+ * The store also changes your client to ignore an empty sync token, so an aborted request doesn't erase the last one.
  *
  * The client's errors omit the HTTP status. After an unrecognized error from a proxy, the store sends a `PING` directly
  * to the client's URL to find out whether the server is down.
