@@ -40,6 +40,8 @@ export const EXCLUDED_SAMPLES: Readonly<Record<string, readonly string[]>> = {
     "durable-object-binding",
     "durable-object-second-worker",
     "durable-object-location-hint",
+    "locks-track-requests",
+    "quorum-create-locks",
     "quorum-found-quorum",
     "replication-acks",
     "service-hono-dashboard",
