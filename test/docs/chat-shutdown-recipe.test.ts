@@ -7,10 +7,10 @@ import { loadRecipe } from "./fault-injection/load-recipe.ts";
 import { sleep } from "./fault-injection/mock-external-service.ts";
 import { startRecipe, useDatabase } from "./start-platform-recipe.ts";
 
-// Combines the chat guide's module with the Express page's shutdown steps.
+// Combines the chat guide's module with the locking guide's shutdown helper.
 
 const spec = { runs: "in turn", call: undefined } as const;
-const tracking = await loadRecipe("express-track-requests", spec);
+const tracking = await loadRecipe("locks-track-requests", spec);
 const chat = await loadRecipe("chat-stream-text", {
   ...spec,
   edits: { "lockedResponse(locks,": "lockedResponse(tracked," },
@@ -32,7 +32,8 @@ onEveryEngine("a chat server that shuts down after its users have left", (f) => 
   /** Resolves to the length of each saved reply. */
   async function shutDownDuring(...replySeconds: number[]): Promise<number[]> {
     useDatabase(f);
-    const { locks, tracked, running } = await startRecipe(tracking);
+    const locks = holdfast.createLocks();
+    const tracked = (await startRecipe(tracking)).trackRequests(locks);
     const { answer } = await startRecipe(chat, {
       modules: { holdfast: { ...holdfast, createLocks: () => locks } },
       globals: { tracked },
@@ -49,9 +50,9 @@ onEveryEngine("a chat server that shuts down after its users have left", (f) => 
     }
 
     const until = AbortSignal.timeout(25_000);
-    await Promise.race([Promise.allSettled(running), sleep(24_000)]);
+    await Promise.race([tracked.finished(), sleep(24_000)]);
     await locks.close({ until });
-    expect(running.size).toBe(0);
+    expect(await tracked.finished()).toEqual([]);
     return lengths;
   }
 

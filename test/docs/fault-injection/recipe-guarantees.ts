@@ -180,7 +180,6 @@ export const RECIPES: Readonly<Record<string, RecipeSpec>> = {
   "cloudflare-worker": serialized(callWorker, workInLeaseCallback),
   "deno-deploy": serialized(callWorker, workInLeaseCallback),
   "express": serialized(({ app }, caller) => caller.send(app, "/pay"), workInLeaseCallback),
-  "express-track-requests": serialized(({ tracked }) => tracked.request("42", work)),
   "nestjs": serialized(callNodeServer("/pay"), nestBootstrap("PaymentsModule"), workInLeaseCallback),
   "netlify-create-locks": serialized((app) => app.default(), workInLeaseCallback),
   "netlify-send-digest": job((app) => app.default()),
