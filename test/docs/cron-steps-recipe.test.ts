@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { createCron } from "../../packages/sdk/cron/index.ts";
-import { DAY_MS, MINUTE_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { throwing } from "../cron/client-helpers.ts";
 import { nextMinute, sleepUntil } from "../cron/schedule/virtual-time-helpers.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
@@ -12,7 +12,7 @@ const loadSample = (edits: Record<string, string> = {}) =>
     runs: "once",
     call: undefined,
     edits: {
-      "// Charge": "charge(tenant); //",
+      "// Charge": "await charge(tenant); //",
       "// Send": "email(tenant); //",
       // Lets a test deliver an earlier occurrence.
       'timeZone: "UTC"': 'timeZone: "UTC", ...options',
@@ -83,6 +83,13 @@ onEveryEngine("the cron guide's steps", (f) => {
       expect(email).toHaveBeenCalledTimes(2);
     },
   );
+
+  it("don't overlap if one takes 70 minutes in a job that allows six hours", async () => {
+    charge.mockImplementation(() => sleepUntil(Date.now() + 70 * MINUTE_MS));
+    const options = { whenRunning: "wait", lockAtMostForMs: 6 * HOUR_MS, attempts: 2 };
+    await Promise.allSettled([bill("acme", options), bill("acme", options)]);
+    for (const step of [charge, email]) expect(step).toHaveBeenCalledOnce();
+  });
 
   it("are skipped in a forced rerun, but repeated in a manual run with its own occurrence", async () => {
     await bill("acme");

@@ -65,6 +65,16 @@ onEveryEngine("the node-cron guide's takeover", (f) => {
     expect(work).toHaveBeenCalledTimes(2);
   });
 
+  it("is scheduled for a time that exists on the day the clocks go forward", async () => {
+    const schedule = vi.fn();
+    await samples.printed({ modules: { "node-cron": { schedule } }, globals: {} });
+    const [expression, , { timezone: timeZone }] = schedule.mock.calls[0] ?? [];
+    const clock = new Intl.DateTimeFormat("en-US", { timeZone, hour: "numeric", hourCycle: "h23" });
+    const hours = Array.from({ length: 23 }, (_, i) => Number(clock.format(Date.UTC(2027, 2, 27, 23 + i))));
+    expect(hours).not.toContain(2);
+    expect(hours).toContain(Number(expression.split(" ")[1]));
+  });
+
   it("runs on only two of eight instances if the job keeps failing", async () => {
     const work = vi.fn(async () => {
       await sleepUntil(Date.now() + 5000);

@@ -99,6 +99,15 @@ onEveryEngine("the token refresh samples", (f) => {
     expect(await one.accessToken("ann", exchange)).toBe("new");
   });
 
+  it("callers get the new account's token if a user signs in during a 25-second refresh", async () => {
+    const [{ accessToken, signIn }, exchange] = [await startRotation(), rotatingProvider()];
+    await signIn("ann", "old/0", exchange);
+    const refreshing = accessToken("ann", (sent: string) => passTime(25_000).then(() => exchange(sent)));
+    await passTime(1000);
+    await Promise.all([refreshing, signIn("ann", "new/0", exchange)]);
+    expect(await accessToken("ann", exchange)).toBe("new");
+  });
+
   it("the stored refresh token is kept if a sign-in provides none", async () => {
     const [{ signIn }, exchange] = [await startRotation(), vi.fn()];
     await signIn("ann", "first", exchange);

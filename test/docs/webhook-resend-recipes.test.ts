@@ -84,9 +84,9 @@ onEveryEngine("the webhook samples", (f) => {
     expect(console.error).toHaveBeenLastCalledWith(expect.stringMatching(/evt_1.*no longer retried/));
   });
 
-  it("the inbox finishes an event if its failing step recovers just within three days", async () => {
+  it("the inbox finishes an event if its failing step recovers just within 30 days", async () => {
     const { inbox, mail, state } = await receiveFailingEvent();
-    await passTime(3 * DAY_MS - HOUR_MS);
+    await passTime(30 * DAY_MS - HOUR_MS);
     mail.isUp = true;
     await inbox.retry();
     expect(state()).toEqual({ credits: 1, receipts: 1, saved: 0 });
