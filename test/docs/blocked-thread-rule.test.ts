@@ -2,9 +2,13 @@ import { describe, expect, it } from "vitest";
 import { createLocks, type Lease, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../packages/sdk/cron/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { read } from "./fault-injection/code-samples.ts";
 import { sleep } from "./fault-injection/mock-external-service.ts";
 
 // Runs "Work that blocks the thread" in docs/concepts/leases.md at both ends of its range.
+
+const [, limitSeconds] = /a total of (\d+) seconds/.exec(read("docs/concepts/leases.md")) ?? [];
+const ALMOST_THE_LIMIT_MS = Number(limitSeconds) * 1000 - 100;
 
 type Options = { ttlMs?: number };
 type Work = (lease: Lease) => Promise<unknown>;
@@ -72,7 +76,7 @@ onEveryEngine("the rule for work that blocks the thread", (f) => {
     });
 
     it.each([
-      { expected: true, count: 1, ms: 14_900, ttlMs: undefined },
+      { expected: true, count: 1, ms: ALMOST_THE_LIMIT_MS, ttlMs: undefined },
       { expected: true, count: 7, ms: 2100, ttlMs: undefined },
       { expected: false, count: 12, ms: 2100, ttlMs: undefined },
       { expected: true, count: 12, ms: 2100, ttlMs: 50_400 },
@@ -105,7 +109,7 @@ onEveryEngine("the rule for work that blocks the thread", (f) => {
       slowDownLink();
       const work = async (lease: Lease) => {
         await untilRenewalIsAlmostDue(lease);
-        await computeInSteps(10, 14_900, () => lease.extend());
+        await computeInSteps(10, ALMOST_THE_LIMIT_MS, () => lease.extend());
       };
       expect(await survives({}, work)).toBe(true);
     });
@@ -122,7 +126,7 @@ onEveryEngine("the rule for work that blocks the thread", (f) => {
     await CALLS["a job"]({}, (job) =>
       CALLS.once({}, async (step) => {
         await untilRenewalIsAlmostDue(job);
-        await computeInSteps(10, 14_900, () => Promise.all([job.extend(), step.extend()]));
+        await computeInSteps(10, ALMOST_THE_LIMIT_MS, () => Promise.all([job.extend(), step.extend()]));
         isLost = [job.signal.aborted, step.signal.aborted];
       }),
     );

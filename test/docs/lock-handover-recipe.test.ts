@@ -53,11 +53,20 @@ onEveryEngine("the locks guide's background job", (f) => {
     expect(work).not.toHaveBeenCalled();
   });
 
-  it("does the work once if two workers receive the message", async () => {
-    const { worker, otherWorker, message, work } = await handOver();
+  it("lets only one of two workers that receive the message use the route's lease", async () => {
+    const { worker, otherWorker, lease, message, work } = await handOver();
     await Promise.allSettled([worker.runJob(message, work), otherWorker.runJob(message, work)]);
     expect(work).toHaveBeenCalledOnce();
     await otherWorker.runJob(message, work);
-    expect(work).toHaveBeenCalledOnce();
+    expect(work.mock.calls.map(([{ fence }]) => fence === lease.fence)).toEqual([true, false]);
+  });
+
+  it("doesn't run a duplicate that arrives 65 minutes into a 70-minute job", async () => {
+    const { worker, otherWorker, message, work } = await handOver();
+    const running = worker.runJob(message, () => sleep(70 * 60_000));
+    await sleep(65 * 60_000);
+    await expect(otherWorker.runJob(message, work)).rejects.toMatchObject({ code: "timeout" });
+    expect(work).not.toHaveBeenCalled();
+    await running;
   });
 });

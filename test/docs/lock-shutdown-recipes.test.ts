@@ -40,6 +40,17 @@ onEveryEngine("graceful shutdown in the locks guides", (f) => {
     return Date.now() - startedAt;
   }
 
+  it("the tracker also waits for a call that starts while it's waiting", async () => {
+    const tracked = (await tracker(QUIET)).trackRequests(f.client().locks);
+    const done = vi.fn();
+    void tracked.request(f.name(), () => sleep(2000));
+    const finished = tracked.finished();
+    await sleep(1000);
+    void tracked.request(f.name(), () => sleep(5000).then(done));
+    await finished;
+    expect(done).toHaveBeenCalledOnce();
+  });
+
   it("the server finishes a 50-second booking if drainMs is 55 seconds", async () => {
     await stopWhileBooking(55_000, 50_000);
     expect(await f.gateway.command("GET", "parcel-of:42")).toBe("parcel");
