@@ -17,6 +17,7 @@ const routes = {
 const startSlowOrders = await load("service-hono-timeout", {
   "return c.json": "await work(); return c.json",
   'orders:${c.get("userId")}`': "$&, lockOptions",
+  "timeoutMs: 10_000": "$&, lockAtMostForMs: lockOptions.maxHoldMs",
 });
 
 const post = (app: Hono, url: string, key = "order-42") =>
@@ -59,5 +60,15 @@ onEveryEngine("the Hono guide's samples", (f) => {
     await Promise.all([first, post(app, "/orders")]);
     handlers.resolve();
     expect(work).toHaveBeenCalledTimes(runs);
+  });
+
+  it("a retry gets the response of a six-minute handler if both time limits are raised", async () => {
+    const work = vi.fn(() => sleep(6 * MINUTE_MS));
+    const lockOptions = { maxHoldMs: 30 * MINUTE_MS };
+    const { app } = await startSlowOrders({ modules: {}, globals: { work, lockOptions } });
+    expect((await post(app, "/orders")).status).toBe(504);
+    await sleep(7 * MINUTE_MS);
+    expect((await post(app, "/orders")).status).toBe(201);
+    expect(work).toHaveBeenCalledOnce();
   });
 });

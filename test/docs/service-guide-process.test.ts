@@ -64,8 +64,8 @@ describe.each([GUIDE, "Dockerfile"])("the docker run command in %s", (path) => {
   it("starts a container that shares an app's locks if both set HOLDFAST_NAMESPACE", async () => {
     const env = { ...overRest(), HOLDFAST_NAMESPACE: crypto.randomUUID() };
     const url = await startContainer(env);
-    await using _lease = await createLocks({ env }).acquire("held", { ttlMs: 600_000 });
-    expect([await acquireStatus(url, "held"), await acquireStatus(url, crypto.randomUUID())]).toEqual([
+    await using lease = await createLocks({ env }).acquire(crypto.randomUUID(), { ttlMs: 600_000 });
+    expect([await acquireStatus(url, lease.name), await acquireStatus(url, crypto.randomUUID())]).toEqual([
       409, 200,
     ]);
   });
