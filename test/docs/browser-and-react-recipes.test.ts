@@ -8,7 +8,7 @@ import { onEveryEngine } from "../support/fixture.ts";
 import { read, sourcesAt } from "./fault-injection/code-samples.ts";
 import { loadRecipe } from "./fault-injection/load-recipe.ts";
 import { SECRET } from "./fault-injection/simulated-callers.ts";
-import { startRecipe, useDatabase } from "./start-platform-recipe.ts";
+import { startRecipe, useNewNamespace } from "./recipe-helpers.ts";
 import { writePageModules } from "./write-snippet-modules.ts";
 
 const spec = { runs: "in turn", call: undefined } as const;
@@ -58,6 +58,8 @@ function fieldOf(editor: ReactElement<{ children?: ReactElement[] }>) {
 }
 
 onEveryEngine("the browser and React samples", (f) => {
+  useNewNamespace(f);
+
   it.each(["the React page", "useLock's example"])(
     "%s keeps the text field when the lease ends, and replaces it for another document",
     (sample) => {
@@ -76,7 +78,6 @@ onEveryEngine("the browser and React samples", (f) => {
 
   /** Serves the browser guide's routes to a page at this URL. */
   async function fetchFrom(pageUrl: string) {
-    useDatabase(f);
     for (const name of ["LOCK_OPERATOR_KEY", "LOCK_TOKEN_SECRET"]) vi.stubEnv(name, SECRET);
     const { app } = await startRecipe(server);
     return (url: string, init?: RequestInit) => app.fetch(new Request(new URL(url, pageUrl), init));
@@ -103,7 +104,6 @@ onEveryEngine("the browser and React samples", (f) => {
   });
 
   it("createLockManager's example runs right after the README's sample, in the environment's namespace", async () => {
-    useDatabase(f);
     await startRecipe(readme, { globals: { console: { log() {} } } });
     const charge = vi.fn(async () => (await createLockManager(createLocks()).query()).held);
     await runManagerExample({ createLocks, createLockManager, charge });

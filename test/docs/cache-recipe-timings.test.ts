@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { sleep } from "./fault-injection/mock-external-service.ts";
-import { compileSample, useSampleEnvironment } from "./recipe-process-helpers.ts";
+import { compileSample, useNewNamespace } from "./recipe-helpers.ts";
 
 const [CALLERS, ROUND_TRIP_MS, HTML] = [20, 50, "<p>home</p>"];
 /** A free Worker's limit for one invocation. */
@@ -30,7 +30,7 @@ const startWithShortHold = await compileSample("without-the-lock", {
 });
 
 onEveryEngine("the cache stampede sample's timings", (f) => {
-  useSampleEnvironment(f);
+  useNewNamespace(f);
 
   /** Requests one page from many processes at once. */
   async function burst(start: Start, render: () => Promise<string>) {

@@ -5,7 +5,7 @@ import * as holdfast from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { loadRecipe } from "./fault-injection/load-recipe.ts";
 import { sleep } from "./fault-injection/mock-external-service.ts";
-import { startRecipe, useDatabase } from "./start-platform-recipe.ts";
+import { startRecipe, useNewNamespace } from "./recipe-helpers.ts";
 
 // Combines the chat guide's module with the locking guide's shutdown helper.
 
@@ -29,9 +29,10 @@ function modelTaking(seconds: number) {
 }
 
 onEveryEngine("a chat server that shuts down after its users have left", (f) => {
+  useNewNamespace(f);
+
   /** Resolves to the length of each saved reply. */
   async function shutDownDuring(...replySeconds: number[]): Promise<number[]> {
-    useDatabase(f);
     const locks = holdfast.createLocks();
     const tracked = (await startRecipe(tracking)).trackRequests(locks);
     const { answer } = await startRecipe(chat, {

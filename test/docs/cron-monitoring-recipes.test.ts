@@ -1,10 +1,11 @@
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { expect, it, vi } from "vitest";
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { DAY_MS, HOUR_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { throwing } from "../cron/client-helpers.ts";
 import { sleepUntil } from "../cron/schedule/virtual-time-helpers.ts";
-import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { onEveryEngine } from "../support/fixture.ts";
 import { loadRecipe } from "./fault-injection/load-recipe.ts";
+import { useNewNamespace } from "./recipe-helpers.ts";
 
 const EVERY_HALF_HOUR = "*/30 * * * *";
 const INTERVAL_MS = HOUR_MS / 2;
@@ -17,12 +18,7 @@ const missedSample = await loadRecipe("cron-never-fired", {
 });
 
 onEveryEngine("the cron guide's monitoring samples", (f) => {
-  beforeEach(() => {
-    vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
-    vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
-    vi.stubEnv("HOLDFAST_NAMESPACE", f.name());
-  });
-  afterEach(() => void vi.unstubAllEnvs());
+  useNewNamespace(f);
 
   async function printedBy(sample: typeof statusSample, globals = {}): Promise<unknown[][]> {
     const log = vi.fn();

@@ -2,19 +2,19 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { MINUTE_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { nextMinute, sleepUntil } from "../cron/schedule/virtual-time-helpers.ts";
-import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { loadRecipe } from "./fault-injection/load-recipe.ts";
+import { onEveryEngine } from "../support/fixture.ts";
+import { loadSample, useNewNamespace } from "./recipe-helpers.ts";
 
 // Runs the cron guides' samples when multiple schedules, tenants, or projects fire at the same time.
 
-const load = (id: string, edits: Record<string, string>) =>
-  loadRecipe(id, { runs: "once", call: undefined, edits });
-const firedBySample = await load("occurrences-fired-by", { "// Send": "await work(firedBy); //" });
-const vercelSample = await load("cron-vercel-route", { "return Response": "await work(); return Response" });
+const firedBySample = await loadSample("occurrences-fired-by", { "// Send": "await work(firedBy); //" });
+const vercelSample = await loadSample("cron-vercel-route", {
+  "return Response": "await work(); return Response",
+});
 const tenantWork = { "// Send": "await work(event.tenant); //" };
 const lambdaSamples = {
-  "a job per tenant": await load("cron-eventbridge-tenants", tenantWork),
-  'one job with overlap: "allow"': await load("cron-eventbridge-tenants", {
+  "a job per tenant": await loadSample("cron-eventbridge-tenants", tenantWork),
+  'one job with overlap: "allow"': await loadSample("cron-eventbridge-tenants", {
     ...tenantWork,
     "event.tenant": '"all"',
     "  },\n);": '}, { overlap: "allow" });',
@@ -26,16 +26,13 @@ onEveryEngine("triggers that fire together", (f) => {
   const environment = { modules: {}, globals: { work } };
   const workedOn = () => work.mock.calls.flat().sort();
 
+  useNewNamespace(f);
   beforeEach(async () => {
-    vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
-    vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
-    vi.stubEnv("HOLDFAST_NAMESPACE", f.name());
     vi.spyOn(console, "info").mockImplementation(() => {});
     await sleepUntil(nextMinute(Date.now(), (time) => /^Mon.* 02:00:/.test(time.toUTCString())));
   });
   afterEach(() => {
     work.mockClear();
-    vi.unstubAllEnvs();
     vi.restoreAllMocks();
   });
 

@@ -3,8 +3,9 @@ import { createCron } from "../../packages/sdk/cron/index.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { throwing } from "../cron/client-helpers.ts";
 import { nextMinute, sleepUntil } from "../cron/schedule/virtual-time-helpers.ts";
-import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { onEveryEngine } from "../support/fixture.ts";
 import { loadRecipe } from "./fault-injection/load-recipe.ts";
+import { useNewNamespace } from "./recipe-helpers.ts";
 
 const MONTHLY = "0 2 1 * *";
 const loadSample = (edits: Record<string, string> = {}) =>
@@ -32,15 +33,12 @@ onEveryEngine("the cron guide's steps", (f) => {
     return billTenant(tenant);
   }
 
+  useNewNamespace(f);
   beforeEach(async () => {
-    vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
-    vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
-    vi.stubEnv("HOLDFAST_NAMESPACE", f.name());
     const isFirstOfMonthAt2 = (time: Date) => time.getUTCDate() === 1 && time.getUTCHours() === 2;
     await sleepUntil(nextMinute(Date.now() + DAY_MS, isFirstOfMonthAt2));
   });
   afterEach(() => {
-    vi.unstubAllEnvs();
     vi.resetAllMocks();
   });
 

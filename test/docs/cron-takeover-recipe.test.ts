@@ -1,8 +1,9 @@
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { expect, it, vi } from "vitest";
 import { HOUR_MS, MINUTE_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { sleepUntil } from "../cron/schedule/virtual-time-helpers.ts";
-import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { onEveryEngine } from "../support/fixture.ts";
 import { loadRecipe } from "./fault-injection/load-recipe.ts";
+import { useNewNamespace } from "./recipe-helpers.ts";
 
 const loadSample = (edits: Record<string, string> = {}) =>
   loadRecipe("cron-node-takeover", {
@@ -19,12 +20,7 @@ const samples = {
 };
 
 onEveryEngine("the node-cron guide's takeover", (f) => {
-  beforeEach(() => {
-    vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
-    vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
-    vi.stubEnv("HOLDFAST_NAMESPACE", f.name());
-  });
-  afterEach(() => void vi.unstubAllEnvs());
+  useNewNamespace(f);
 
   /** Fires one tick on each instance, each slightly later than the last, and returns their sorted outcomes. */
   async function fire(instances: number, work: () => Promise<void>, sample = samples.printed) {

@@ -1,18 +1,15 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { loadRecipe } from "./fault-injection/load-recipe.ts";
 import { sleep } from "./fault-injection/mock-external-service.ts";
 import { Caller, SECRET } from "./fault-injection/simulated-callers.ts";
-import { startRecipe, useDatabase } from "./start-platform-recipe.ts";
+import { loadSample, startRecipe, useNewNamespace } from "./recipe-helpers.ts";
 
 // Makes the changes that the Deno and Supabase pages describe to their cron samples.
 
-const edited = (id: string, edits: Record<string, string>) =>
-  loadRecipe(id, { runs: "once", call: undefined, edits });
 const DENO = "examples/deno-deploy/cron.ts";
-const denoWithAttempts = await edited(DENO, { "...options }": "...options, attempts: 2 }" });
-const denoWithStep = await edited(DENO, { "}, report)": "}, step)" });
+const denoWithAttempts = await loadSample(DENO, { "...options }": "...options, attempts: 2 }" });
+const denoWithStep = await loadSample(DENO, { "}, report)": "}, step)" });
 const intervals = await Promise.all(
   [
     { intervalMs: 1000, lockAtLeastForMs: 800 },
@@ -20,7 +17,7 @@ const intervals = await Promise.all(
     { intervalMs: 59_000, lockAtLeastForMs: 54_000 },
   ].map(async (times) => ({
     ...times,
-    run: await edited("supabase-create-cron", {
+    run: await loadSample("supabase-create-cron", {
       'schedule: "0 2 * * *", timeZone: "UTC"': `lockAtLeastForMs: ${times.lockAtLeastForMs}`,
     }),
   })),
@@ -28,8 +25,9 @@ const intervals = await Promise.all(
 const untilNextMinute = () => sleep(60_000 - (Date.now() % 60_000));
 
 onEveryEngine("the Deno and Supabase cron samples", (f) => {
+  useNewNamespace(f);
+
   it("a failing Deno job runs only `attempts` times if five processes fire it", async () => {
-    useDatabase(f);
     const fetch = vi.fn(() => sleep(500).then(() => new Response(null, { status: 500 })));
     const processes = [];
     for (let i = 0; i < 5; i++) processes.push(await startRecipe(denoWithAttempts, { globals: { fetch } }));
@@ -39,7 +37,6 @@ onEveryEngine("the Deno and Supabase cron samples", (f) => {
   });
 
   it("production runs its `once` step after a Deno branch has run it, if the key has `run.job`", async () => {
-    useDatabase(f);
     onTestFinished(() => void vi.unstubAllGlobals());
     const send = vi.fn();
     const step = (run: { job: string; occurrence: string }) =>
@@ -56,7 +53,6 @@ onEveryEngine("the Deno and Supabase cron samples", (f) => {
   it.each(intervals)(
     "a pg_cron job runs once every $intervalMs ms if each call is duplicated",
     async ({ intervalMs, run }) => {
-      useDatabase(f);
       vi.stubEnv("CRON_SECRET", SECRET);
       const sendDigest = vi.fn();
       const app = await startRecipe(run, { modules: { "../_shared/your-code.ts": { sendDigest } } });

@@ -1,20 +1,18 @@
 import type { Hono } from "hono";
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { loadRecipe } from "./fault-injection/load-recipe.ts";
+import { beforeEach, expect, it, vi } from "vitest";
+import { onEveryEngine } from "../support/fixture.ts";
+import { loadSample, useNewNamespace } from "./recipe-helpers.ts";
 
 const MINUTE_MS = 60_000;
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
-const load = (id: string, edits: Record<string, string>) =>
-  loadRecipe(id, { runs: "once", call: undefined, edits });
 
 /** Replaces the placeholder authentication with one that gives each tenant its own host name. */
 const tenantFromHost = { "await next();": 'c.set("tenantId", new URL(c.req.url).hostname); await next();' };
 const routes = {
-  "/payments": await load("service-hono-once-per-key", tenantFromHost),
-  "/orders": await load("service-hono-timeout", tenantFromHost),
+  "/payments": await loadSample("service-hono-once-per-key", tenantFromHost),
+  "/orders": await loadSample("service-hono-timeout", tenantFromHost),
 };
-const startSlowOrders = await load("service-hono-timeout", {
+const startSlowOrders = await loadSample("service-hono-timeout", {
   "return c.json": "await work(); return c.json",
   'orders:${c.get("userId")}`': "$&, lockOptions",
   "timeoutMs: 10_000": "$&, lockAtMostForMs: lockOptions.maxHoldMs",
@@ -24,15 +22,9 @@ const post = (app: Hono, url: string, key = "order-42") =>
   app.request(url, { method: "POST", headers: { "idempotency-key": key } });
 
 onEveryEngine("the Hono guide's samples", (f) => {
+  useNewNamespace(f);
   beforeEach(() => {
-    vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
-    vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
-    vi.stubEnv("HOLDFAST_NAMESPACE", f.name());
     vi.spyOn(console, "log").mockImplementation(() => {});
-  });
-  afterEach(() => {
-    vi.unstubAllEnvs();
-    vi.restoreAllMocks();
   });
 
   it.each(Object.entries(routes))(

@@ -4,7 +4,7 @@ import { loadRecipe } from "./fault-injection/load-recipe.ts";
 import { PROVIDER_URL, Provider, sleep } from "./fault-injection/mock-external-service.ts";
 import { RECIPES, type RecipeSpec } from "./fault-injection/recipe-guarantees.ts";
 import { type Call, Caller } from "./fault-injection/simulated-callers.ts";
-import { startRecipe, useDatabase } from "./start-platform-recipe.ts";
+import { startRecipe, useNewNamespace } from "./recipe-helpers.ts";
 
 // A database finds the same row for `42` and `042`, but those IDs would name different locks.
 
@@ -27,8 +27,9 @@ const examples = await Promise.all(
 );
 
 onEveryEngine("samples that take an ID from a request", (f) => {
+  useNewNamespace(f);
+
   it("the React page's action publishes one call at a time if the ID is spelled in two ways", async () => {
-    useDatabase(f);
     const steps: string[] = [];
     async function work() {
       steps.push("start");
@@ -52,7 +53,6 @@ onEveryEngine("samples that take an ID from a request", (f) => {
     }
 
     it("pays an invoice once if its ID is spelled in two ways", async () => {
-      useDatabase(f);
       const provider = new Provider();
       const pay = await start((url, init) => provider.fetch(url.replace(/\/0+/, "/"), init));
       const statuses = await Promise.all([pay("42"), pay("042")]);
@@ -60,7 +60,6 @@ onEveryEngine("samples that take an ID from a request", (f) => {
     });
 
     it("accepts IDs that have only one spelling, even if they start with a zero", async () => {
-      useDatabase(f);
       const pay = await start(async () => Response.json({ paid: true }));
       const ids = ["0", "10", "in_0042", "0b5e7d52-7c1e-4f0a-9d3b-2a6f8c4e1d90"];
       expect(await Promise.all(ids.map(pay))).toEqual([200, 200, 200, 200]);

@@ -1,11 +1,11 @@
 import { expect, it, vi } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
-import { compileSample, useSampleEnvironment } from "./recipe-process-helpers.ts";
+import { compileSample, useNewNamespace } from "./recipe-helpers.ts";
 
 const startRoute = await compileSample("idempotency-tenant-scope");
 
 onEveryEngine("the idempotency guide's tenant scope", (f) => {
-  useSampleEnvironment(f);
+  useNewNamespace(f);
 
   async function startShop() {
     const tenantOf = (request: Request) => request.headers.get("tenant");

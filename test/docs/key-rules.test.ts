@@ -4,7 +4,7 @@ import { isFirst } from "../../packages/sdk/first/index.ts";
 import { idempotent } from "../../packages/sdk/http/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { passTime, useSampleEnvironment } from "./recipe-process-helpers.ts";
+import { passTime, useNewNamespace } from "./recipe-helpers.ts";
 
 // Runs the claims in docs/concepts/keys.md.
 
@@ -30,7 +30,7 @@ const APIS = Object.entries({
 });
 
 onEveryEngine("the rules for keys", (f) => {
-  useSampleEnvironment(f);
+  useNewNamespace(f);
 
   /** Calls at the start, halfway, just before the end, and just after it. Returns the total runs after each call. */
   async function runCountsOver(keptMs: number, call: (work: () => void) => Promise<unknown>) {

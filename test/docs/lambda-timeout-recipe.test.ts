@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
-import { compileSample, passTime, useSampleEnvironment } from "./recipe-process-helpers.ts";
+import { compileSample, passTime, useNewNamespace } from "./recipe-helpers.ts";
 
 const CASES = await Promise.all(
   [1000, 3000, 30_000].map(async (timeoutMs) => {
@@ -10,7 +10,7 @@ const CASES = await Promise.all(
 );
 
 onEveryEngine("the Lambda example with ttlMs set to the function's timeout", (f) => {
-  useSampleEnvironment(f);
+  useNewNamespace(f);
 
   it.each(CASES)(
     "keeps the lock during an outage if the work takes 90%% of a %i ms timeout",

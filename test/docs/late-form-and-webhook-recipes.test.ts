@@ -5,7 +5,7 @@ import { loadRecipe } from "./fault-injection/load-recipe.ts";
 import { PROVIDER_URL, sleep } from "./fault-injection/mock-external-service.ts";
 import { RECIPES, type RecipeSpec } from "./fault-injection/recipe-guarantees.ts";
 import { Caller } from "./fault-injection/simulated-callers.ts";
-import { startRecipe, useDatabase } from "./start-platform-recipe.ts";
+import { startRecipe, useNewNamespace } from "./recipe-helpers.ts";
 
 const samples = await Promise.all(
   Object.entries({
@@ -22,8 +22,9 @@ const samples = await Promise.all(
 );
 
 onEveryEngine("late duplicates of forms and webhooks", (f) => {
+  useNewNamespace(f);
+
   it.each(samples)("$id repeats its work only if the duplicate is over $days days late", async (sample) => {
-    useDatabase(f);
     vi.stubEnv("SHOP_URL", PROVIDER_URL);
     const work = vi.fn(async () => new Response("1"));
     const supabase = { from: () => ({ insert: () => ({ throwOnError: work }) }) };

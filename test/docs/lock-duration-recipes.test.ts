@@ -3,7 +3,7 @@ import { createLocks, type Lease } from "../../packages/sdk/core/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { adjustableClock, onEveryEngine } from "../support/fixture.ts";
 import { sleep } from "./fault-injection/mock-external-service.ts";
-import { loadSample, QUIET, runInlineCall, useEmptyDatabase } from "./lock-guide-helpers.ts";
+import { loadSample, QUIET, runInlineCall, useEmptyDatabase } from "./recipe-helpers.ts";
 
 const HOUR_MS = 3_600_000;
 const debouncer = await loadSample("debounce");

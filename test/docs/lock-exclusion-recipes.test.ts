@@ -3,7 +3,7 @@ import { createLocks } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { startVirtualGateway } from "../support/virtual-time/socketless-gateway.ts";
 import { sleep } from "./fault-injection/mock-external-service.ts";
-import { loadSample, QUIET, useEmptyDatabase } from "./lock-guide-helpers.ts";
+import { loadSample, QUIET, useEmptyDatabase } from "./recipe-helpers.ts";
 
 const quorumModule = await loadSample("quorum-create-locks");
 const quorumSetup = await loadSample("quorum-found-quorum");

@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import type { Lease } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { sleep } from "./fault-injection/mock-external-service.ts";
-import { loadSample, QUIET, useEmptyDatabase } from "./lock-guide-helpers.ts";
+import { loadSample, QUIET, useEmptyDatabase } from "./recipe-helpers.ts";
 
 const sample = await loadSample("locks-adopt");
 

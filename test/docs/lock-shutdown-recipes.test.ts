@@ -5,7 +5,7 @@ import { sleep } from "./fault-injection/mock-external-service.ts";
 import { mockEnvironment } from "./fault-injection/platform-mocks.ts";
 import { Caller } from "./fault-injection/simulated-callers.ts";
 import { Shutdown } from "./fault-injection/simulated-shutdown.ts";
-import { loadSample, QUIET, useEmptyDatabase } from "./lock-guide-helpers.ts";
+import { loadSample, QUIET, useEmptyDatabase } from "./recipe-helpers.ts";
 
 const server = await loadSample("locks-book-parcel");
 const trackingServer = await loadSample("locks-book-parcel", {

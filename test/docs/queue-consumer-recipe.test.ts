@@ -1,13 +1,13 @@
 import { expect, it, vi } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
 import { sleep } from "./fault-injection/mock-external-service.ts";
-import { compileSample, useSampleEnvironment } from "./recipe-process-helpers.ts";
+import { compileSample, useNewNamespace } from "./recipe-helpers.ts";
 
 const DAY_MS = 86_400_000;
 const startConsumer = await compileSample("queue-consumer");
 
 onEveryEngine("the queue consumer sample", (f) => {
-  useSampleEnvironment(f);
+  useNewNamespace(f);
 
   /** Delivers one event to a new process, and returns whether it did the work. */
   async function deliver(queue: string): Promise<boolean> {

@@ -1,12 +1,12 @@
 import { expect, it, vi } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
-import { compileSample, useSampleEnvironment } from "./recipe-process-helpers.ts";
+import { compileSample, useNewNamespace } from "./recipe-helpers.ts";
 
 const startApp = await compileSample("staging-vercel-env");
 const LONG_BRANCH = "dependabot/npm_and_yarn/apps/web/typescript-eslint/".repeat(4);
 
 onEveryEngine("the staging guide's namespace for each branch", (f) => {
-  useSampleEnvironment(f);
+  useNewNamespace(f);
 
   async function acquireOn(branch: string, environment = "preview"): Promise<boolean> {
     vi.stubEnv("VERCEL_ENV", environment);

@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
-import { compileSample, passTime, useSampleEnvironment } from "./recipe-process-helpers.ts";
+import { compileSample, passTime, useNewNamespace } from "./recipe-helpers.ts";
 
 const startBasic = await compileSample("token-refresh-call-api");
 const startRotation = await compileSample("token-refresh-rotation");
@@ -17,7 +17,7 @@ function rotatingProvider() {
 }
 
 onEveryEngine("the token refresh samples", (f) => {
-  useSampleEnvironment(f);
+  useNewNamespace(f);
 
   type Refresh = () => Promise<object>;
   const SAMPLES: Record<string, (refresh: Refresh) => Promise<() => Promise<string>>> = {

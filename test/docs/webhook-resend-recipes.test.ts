@@ -2,7 +2,7 @@ import { expect, it, vi } from "vitest";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import type { RecipeExports } from "./fault-injection/load-recipe.ts";
-import { compileSample, passTime, useSampleEnvironment } from "./recipe-process-helpers.ts";
+import { compileSample, passTime, useNewNamespace } from "./recipe-helpers.ts";
 
 const [HOUR_MS, DAY_MS] = [3_600_000, 86_400_000];
 const startRoute = await compileSample("webhook-is-signed", { "addCredits(event)": "credit()" });
@@ -19,7 +19,7 @@ const PURCHASE = { type: "purchase", id: "evt_1", customer: "ann", credits: 10 }
 const SCAN = { parcel: "1", status: "delivered", scannedAt: "09:00" };
 
 onEveryEngine("the webhook samples", (f) => {
-  useSampleEnvironment(f);
+  useNewNamespace(f);
 
   it.each<[string, Deliver]>([
     ["the route", async (credit) => (await startRoute({ credit })).handleOnce(PURCHASE)],
