@@ -66,7 +66,7 @@ let memoizedNoCacheInit: { cache?: RequestCache } | undefined;
 
 /** Bypasses the cache of a browser or a framework such as Next.js, unless the runtime would reject the option. */
 export function noCacheRequestInit(method: string): { cache?: RequestCache } {
-  // Browsers never cache a POST, and "no-store" would make Chromium repeat its CORS preflight every time. Every page
+  // Browsers never cache a POST, and "no-store" would make them repeat the CORS preflight every time. Every page
   // and Web Worker has `crossOriginIsolated`. Servers don't, even if they define `window` for rendering.
   if (method === "POST" && "crossOriginIsolated" in globalThis) return {};
   // Check only once: in Node, the first access to `Request` is slow.
