@@ -9,10 +9,10 @@ const sample = await loadSample("locks-adopt");
 onEveryEngine("the locks guide's background job", (f) => {
   useEmptyDatabase(f);
 
-  async function handOver() {
+  async function handOver(renew = false) {
     const [worker, otherWorker] = [await sample(QUIET), await sample(QUIET)];
     const { locks } = f.client();
-    const lease = await locks.acquire(f.name(), { ttlMs: 60_000 });
+    const lease = await locks.acquire(f.name(), { ttlMs: 60_000, renew });
     const holderFences: number[] = [];
     /** Outlasts the TTL, and then records who holds the lock. */
     const work = vi.fn(async (_: Lease) => {
@@ -22,20 +22,23 @@ onEveryEngine("the locks guide's background job", (f) => {
     return { worker, otherWorker, locks, lease, message: JSON.stringify(lease), work, holderFences };
   }
 
-  it("works under the route's lease and releases it if the job starts in time", async () => {
-    const { worker, locks, lease, message, work, holderFences } = await handOver();
-    await sleep(59_000);
-    await worker.runJob(message, work);
-    expect(holderFences).toEqual([lease.fence]);
-    expect((await locks.inspect(lease.name)).held).toBe(false);
-  });
+  it.each([0, 59_000, 61_000, 86_400_000])(
+    "works under the lock if the job starts after %i ms",
+    async (delayMs) => {
+      const { worker, locks, lease, message, work, holderFences } = await handOver();
+      await sleep(delayMs);
+      await worker.runJob(message, work);
+      expect(holderFences).toEqual([work.mock.lastCall?.[0].fence]);
+      expect(holderFences[0]).toBeGreaterThan(lease.fence);
+      expect((await locks.inspect(lease.name)).held).toBe(false);
+    },
+  );
 
-  it.each([61_000, 86_400_000])("acquires the lock again if the job starts after %i ms", async (delayMs) => {
-    const { worker, lease, message, work, holderFences } = await handOver();
-    await sleep(delayMs);
-    await worker.runJob(message, work);
-    expect(holderFences).toEqual([work.mock.lastCall?.[0].fence]);
-    expect(holderFences[0]).toBeGreaterThan(lease.fence);
+  it("starts right away if the route keeps renewing its lease", async () => {
+    const { worker, message } = await handOver(true);
+    const startedAt = Date.now();
+    await worker.runJob(message, async () => expect(Date.now() - startedAt).toBeLessThan(1000));
+    expect.assertions(1);
   });
 
   it("does the work under the lock if the job is retried after a failure", async () => {
@@ -45,28 +48,31 @@ onEveryEngine("the locks guide's background job", (f) => {
     expect(holderFences).toEqual([work.mock.lastCall?.[0].fence]);
   });
 
-  it("doesn't run a late job while someone else holds the lock", async () => {
+  it("makes a late job wait while someone else holds the lock", async () => {
     const { worker, locks, lease, message, work } = await handOver();
     await sleep(61_000);
-    await using _next = await locks.acquire(lease.name);
-    await expect(worker.runJob(message, work)).rejects.toMatchObject({ code: "timeout" });
+    const next = await locks.acquire(lease.name, { renew: true });
+    const running = worker.runJob(message, work);
+    await sleep(120_000);
     expect(work).not.toHaveBeenCalled();
-  });
-
-  it("lets only one of two workers that receive the message use the route's lease", async () => {
-    const { worker, otherWorker, lease, message, work } = await handOver();
-    await Promise.allSettled([worker.runJob(message, work), otherWorker.runJob(message, work)]);
-    expect(work).toHaveBeenCalledOnce();
-    await otherWorker.runJob(message, work);
-    expect(work.mock.calls.map(([{ fence }]) => fence === lease.fence)).toEqual([true, false]);
-  });
-
-  it("doesn't run a duplicate that arrives 65 minutes into a 70-minute job", async () => {
-    const { worker, otherWorker, message, work } = await handOver();
-    const running = worker.runJob(message, () => sleep(70 * 60_000));
-    await sleep(65 * 60_000);
-    await expect(otherWorker.runJob(message, work)).rejects.toMatchObject({ code: "timeout" });
-    expect(work).not.toHaveBeenCalled();
+    expect(await next.release()).toBe("released");
     await running;
+    expect(work).toHaveBeenCalledOnce();
   });
+
+  it.each([0, 65])(
+    "runs a duplicate after a 70-minute job if it arrives %i minutes later",
+    async (minutes) => {
+      const { worker, otherWorker, message } = await handOver();
+      const steps: string[] = [];
+      async function work({ signal }: Lease) {
+        steps.push("start");
+        await sleep(70 * 60_000);
+        steps.push(signal.aborted ? "lost" : "end");
+      }
+      const duplicate = sleep(minutes * 60_000).then(() => otherWorker.runJob(message, work));
+      await Promise.all([worker.runJob(message, work), duplicate]);
+      expect(steps).toEqual(["start", "end", "start", "end"]);
+    },
+  );
 });
