@@ -1,4 +1,5 @@
-import { expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
+import { throwing } from "../cron/client-helpers.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { compileSample, passTime, useNewNamespace } from "./recipe-helpers.ts";
 
@@ -27,7 +28,7 @@ onEveryEngine("the token refresh samples", (f) => {
     },
     async rotation(refresh) {
       const { accessToken, signIn } = await startRotation();
-      await signIn("ann", "first", refresh);
+      await signIn("ann", "first");
       return () => accessToken("ann", refresh);
     },
   };
@@ -63,7 +64,7 @@ onEveryEngine("the token refresh samples", (f) => {
 
   it("a refresh token that the database failed to save is still used after another user's refresh", async () => {
     const [{ accessToken, signIn }, exchange] = [await startRotation(), rotatingProvider()];
-    for (const user of ["ann", "bob"]) await signIn(user, `${user}/0`, exchange);
+    for (const user of ["ann", "bob"]) await signIn(user, `${user}/0`);
     const refused = accessToken("ann", (sent: string) => {
       const error = "ERR max requests limit exceeded";
       f.gateway.faults.inject({ action: "status", status: 400, error, times: Number.POSITIVE_INFINITY });
@@ -78,14 +79,14 @@ onEveryEngine("the token refresh samples", (f) => {
   it("callers get the new account's token after a user signs in again", async () => {
     const [{ accessToken, signIn }, exchange] = [await startRotation(), rotatingProvider()];
     for (const account of ["old", "new"]) {
-      await signIn("ann", `${account}/0`, exchange);
+      await signIn("ann", `${account}/0`);
       expect(await accessToken("ann", exchange)).toBe(account);
     }
   });
 
   it("callers get the new account's token if a user signs in before a refresh has stored its result", async () => {
     const [one, other, exchange] = [await startRotation(), await startRotation(), rotatingProvider()];
-    await one.signIn("ann", "old/0", exchange);
+    await one.signIn("ann", "old/0");
     const exchanged = Promise.withResolvers<void>();
     const slowRefresh = async () => {
       const token = await one.refresh("ann", exchange);
@@ -94,24 +95,32 @@ onEveryEngine("the token refresh samples", (f) => {
     };
     const refreshing = one.once("token:crm:ann", slowRefresh);
     await exchanged.promise;
-    await other.signIn("ann", "new/0", exchange);
+    await other.signIn("ann", "new/0");
     expect((await refreshing).result.access_token).toBe("old");
     expect(await one.accessToken("ann", exchange)).toBe("new");
   });
 
   it("callers get the new account's token if a user signs in during a 25-second refresh", async () => {
     const [{ accessToken, signIn }, exchange] = [await startRotation(), rotatingProvider()];
-    await signIn("ann", "old/0", exchange);
+    await signIn("ann", "old/0");
     const refreshing = accessToken("ann", (sent: string) => passTime(25_000).then(() => exchange(sent)));
     await passTime(1000);
-    await Promise.all([refreshing, signIn("ann", "new/0", exchange)]);
+    await Promise.all([refreshing, signIn("ann", "new/0")]);
     expect(await accessToken("ann", exchange)).toBe("new");
   });
 
+  it("a sign-in succeeds if the previous account's refresh fails meanwhile", async () => {
+    const { accessToken, signIn, once } = await startRotation();
+    const failing = once("token:crm:ann", () => passTime(15_000).then(throwing("invalid_grant")));
+    await passTime(1000);
+    await Promise.all([expect(failing).rejects.toThrow("invalid_grant"), signIn("ann", "new/0")]);
+    expect(await accessToken("ann", rotatingProvider())).toBe("new");
+  });
+
   it("the stored refresh token is kept if a sign-in provides none", async () => {
-    const [{ signIn }, exchange] = [await startRotation(), vi.fn()];
-    await signIn("ann", "first", exchange);
-    await expect(signIn("ann", null, exchange)).rejects.toThrow("are required");
+    const { signIn } = await startRotation();
+    await signIn("ann", "first");
+    await expect(signIn("ann", null)).rejects.toThrow("are required");
     expect(await f.gateway.command("GET", "crm:refresh-token:ann")).toBe("first");
   });
 });
