@@ -4,18 +4,12 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { rolldown } from "rolldown";
-import { afterAll, afterEach, beforeAll, expect, vi } from "vitest";
+import { afterEach, beforeAll, expect, vi } from "vitest";
 import type { Gateway } from "../../packages/dev/gateway/index.ts";
 import { TOKEN } from "../support/fixture.ts";
 
 const PACKAGES = fileURLToPath(new URL("../../packages", import.meta.url));
 export const WAIT_OPTIONS = { timeout: 15_000, interval: 20 };
-
-/** Built once per test file. */
-let buildFolder: Promise<string> | undefined;
-afterAll(async () => {
-  if (buildFolder) await rm(await buildFolder, { recursive: true, force: true });
-});
 
 export interface StartOptions {
   readonly env?: Readonly<Record<string, string>>;
@@ -31,8 +25,8 @@ export function setupCli(gateway?: () => Gateway) {
   let folder = "";
   const running: ChildProcess[] = [];
   beforeAll(async () => {
-    buildFolder ??= build();
-    folder = await buildFolder;
+    folder = await build();
+    return () => rm(folder, { recursive: true, force: true });
   });
   afterEach(() => {
     for (const child of running.splice(0)) child.kill("SIGKILL");
