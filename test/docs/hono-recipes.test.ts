@@ -1,10 +1,9 @@
 import type { Hono } from "hono";
 import { beforeEach, expect, it, vi } from "vitest";
+import { MINUTE_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine } from "../support/fixture.ts";
+import { sleep } from "./fault-injection/mock-external-service.ts";
 import { loadSample, useNewNamespace } from "./recipe-helpers.ts";
-
-const MINUTE_MS = 60_000;
-const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Replaces the placeholder authentication with one that gives each tenant its own host name. */
 const tenantFromHost = { "await next();": 'c.set("tenantId", new URL(c.req.url).hostname); await next();' };

@@ -1,11 +1,11 @@
 import { expect, it, vi } from "vitest";
 import { createLocks, type Lease } from "../../packages/sdk/core/index.ts";
+import { HOUR_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { adjustableClock, onEveryEngine } from "../support/fixture.ts";
 import { sleep } from "./fault-injection/mock-external-service.ts";
 import { loadSample, QUIET, runInlineCall, useEmptyDatabase } from "./recipe-helpers.ts";
 
-const HOUR_MS = 3_600_000;
 const debouncer = await loadSample("debounce");
 const latchSample = await loadSample("sharing-count-down", {
   "// in the first worker": "\nawait pause('between the parts');",

@@ -5,7 +5,7 @@ import { sleep } from "./fault-injection/mock-external-service.ts";
 import { mockEnvironment } from "./fault-injection/platform-mocks.ts";
 import { Caller } from "./fault-injection/simulated-callers.ts";
 import { Shutdown } from "./fault-injection/simulated-shutdown.ts";
-import { loadSample, QUIET, useEmptyDatabase } from "./recipe-helpers.ts";
+import { loadSample, passTime, QUIET, useEmptyDatabase } from "./recipe-helpers.ts";
 
 const server = await loadSample("locks-book-parcel");
 const trackingServer = await loadSample("locks-book-parcel", {
@@ -73,8 +73,7 @@ onEveryEngine("graceful shutdown in the locks guides", (f) => {
     const book = vi.fn(async () => "parcel");
     const http = (await start()).app.serve(3000, book);
     expect((await new Caller().send(http, "/shipments")).status).toBe(201);
-    // One timer can't last this long.
-    for (let day = 0; day < 29; day++) await sleep(86_400_000);
+    await passTime(29 * 86_400_000);
     expect((await new Caller().send(http, "/shipments")).status).toBe(201);
     expect(book).toHaveBeenCalledOnce();
   });

@@ -1,9 +1,9 @@
 import { expect, it, vi } from "vitest";
+import { DAY_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { sleep } from "./fault-injection/mock-external-service.ts";
 import { compileSample, useNewNamespace } from "./recipe-helpers.ts";
 
-const DAY_MS = 86_400_000;
 const startConsumer = await compileSample("queue-consumer");
 
 onEveryEngine("the queue consumer sample", (f) => {

@@ -1,13 +1,12 @@
 import { afterEach, beforeEach, vi } from "vitest";
+import { sleepUntil } from "../cron/schedule/virtual-time-helpers.ts";
 import { type Fixture, TOKEN } from "../support/fixture.ts";
 import { read } from "./fault-injection/code-samples.ts";
 import { loadRecipe, type RecipeEnvironment, type RecipeExports } from "./fault-injection/load-recipe.ts";
-import { sleep } from "./fault-injection/mock-external-service.ts";
 import { mockEnvironment } from "./fault-injection/platform-mocks.ts";
 import { Shutdown } from "./fault-injection/simulated-shutdown.ts";
 
 const AsyncFunction = (async () => {}).constructor as FunctionConstructor;
-const MAX_TIMER_MS = 2 ** 31 - 1;
 
 /** Compiles a code block, replacing each key of `edits` with its value. Call this before virtual time starts. */
 export const loadSample = (id: string, edits: Record<string, string> = {}) =>
@@ -52,10 +51,8 @@ export async function startRecipe(
   }
 }
 
-/** Advances virtual time. A single timer would fire immediately if it were set for more than about 24 days. */
-export async function passTime(ms: number): Promise<void> {
-  for (let leftMs = ms; leftMs > 0; leftMs -= MAX_TIMER_MS) await sleep(Math.min(leftMs, MAX_TIMER_MS));
-}
+/** Advances virtual time, even by more than a single timer allows. */
+export const passTime = (ms: number): Promise<void> => sleepUntil(Date.now() + ms);
 
 /** Points samples at the fixture's database, and records their warnings and errors. */
 function useDatabase(f: Fixture, isolateTest: () => unknown): void {

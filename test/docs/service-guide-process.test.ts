@@ -1,5 +1,4 @@
 import { execFile } from "node:child_process";
-import { readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
@@ -8,6 +7,7 @@ import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts"
 import { createLocks } from "../../packages/sdk/core/index.ts";
 import { setupCli } from "../cli/cli.ts";
 import { TOKEN } from "../support/fixture.ts";
+import { read } from "./fault-injection/code-samples.ts";
 import { blocksOf } from "./markdown-code-blocks.ts";
 
 // Runs the lock service guide's shell commands against `holdfast serve`. dockerfile.test.ts builds the image.
@@ -16,7 +16,6 @@ type Settings = Record<string, string>;
 
 const GUIDE = "docs/guides/service/README.md";
 const KEY = "operator-key-for-tests";
-const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 const cli = setupCli();
 vi.setConfig({ testTimeout: 120_000 });
 
