@@ -2,21 +2,23 @@ import { expect, it } from "vitest";
 import { mutex, UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
 import { storeConnection } from "../../../packages/sdk/core/commands/store-connection.ts";
 import { sleep } from "../../core/fail-open/outage-and-outcome-helpers.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 import {
   createLocksForVersion,
   createStoreForVersion,
-  forEachRelease,
+  currentVersion,
+  release,
 } from "../../support/mixed-versions.ts";
 
 const claim = { attempt: "attempt-of-mine", owner: "owner-of-mine" };
 const terms = { ...UNQUEUED_TERMS, ttlMs: 30_000, claimMs: 2000, nonce: "first-nonce" };
 
-forEachRelease("a late cancel alongside an earlier version", (f, [release, current]) => {
+onEveryEngine("a late cancel alongside the release", (f) => {
   const connect = () => ({
     name: f.name(),
     oldLocks: createLocksForVersion(release, f),
-    newLocks: createLocksForVersion(current, f),
-    commands: storeConnection(createStoreForVersion(current, f), "holdfast").commands,
+    newLocks: createLocksForVersion(currentVersion, f),
+    commands: storeConnection(createStoreForVersion(currentVersion, f), "holdfast").commands,
   });
 
   it("spares an adopted lease after that version rewrites the record", async () => {

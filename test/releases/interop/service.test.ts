@@ -5,7 +5,7 @@ import { inspectKey } from "../../../packages/sdk/once/admin-inspect-and-forget.
 import type { LockServiceOptions } from "../../../packages/service/server/index.ts";
 import { eventually } from "../../core/waiting/waiter-and-queue-helpers.ts";
 import { onRealEngine, TOKEN } from "../../support/fixture.ts";
-import { currentVersion, type PackageVersion, releases, versionPairs } from "../../support/mixed-versions.ts";
+import { currentVersion, type PackageVersion, release, versionPairs } from "../../support/mixed-versions.ts";
 
 const OPERATOR = "operator-key-for-tests";
 const PATIENCE = { timeout: 10_000, interval: 20 };
@@ -91,7 +91,7 @@ onRealEngine("the lock service with data written by another Holdfast version", (
     });
 
     it("adds to the Prometheus counters that the other version started", async () => {
-      const namespace = `metrics-${first.name}-${second.name}`.replaceAll(" ", "-");
+      const namespace = `metrics-${first.name}-${second.name}`;
       const [before, after] = [serviceOf(first, { namespace }), serviceOf(second, { namespace })];
       const grants = async (service: Caller) => {
         const text = (await service.call("GET", "/metrics")).json as string;
@@ -106,10 +106,10 @@ onRealEngine("the lock service with data written by another Holdfast version", (
 });
 
 /** Servers are updated first. A service can also be older than its client, for example after a rollback. */
-const pairs = releases.flatMap((release) => [
+const pairs = [
   { client: release, service: currentVersion },
   { client: currentVersion, service: release },
-]);
+];
 
 onRealEngine("a client and a lock service with different versions", (f) => {
   const made: Client[] = [];
@@ -130,16 +130,13 @@ onRealEngine("a client and a lock service with different versions", (f) => {
     return one;
   };
 
-  it.each(releases)(
-    "inspectKey returns the state of a `once` key through service version $name",
-    async (service) => {
-      const key = f.name();
-      const store = service.core.restStore({ url: f.gateway.url, token: TOKEN });
-      await service.cron.createOnce({ store })(key, () => 1);
-      const commands = currentVersion.client.cronCommands(clientOf(currentVersion, service));
-      expect(await inspectKey(commands, key)).toMatchObject({ state: "remembered", attempts: 1 });
-    },
-  );
+  it("inspectKey returns the state of a `once` key through the release's service", async () => {
+    const key = f.name();
+    const store = release.core.restStore({ url: f.gateway.url, token: TOKEN });
+    await release.cron.createOnce({ store })(key, () => 1);
+    const commands = currentVersion.client.cronCommands(clientOf(currentVersion, release));
+    expect(await inspectKey(commands, key)).toMatchObject({ state: "remembered", attempts: 1 });
+  });
 
   describe.each(pairs)("client $client.name, service $service.name", ({ client, service }) => {
     it("the client can acquire, wait for, extend, downgrade, and release locks", async () => {

@@ -2,14 +2,8 @@ import { beforeEach, describe, expect, it, vi } from "vitest";
 import { restStore } from "../../../../packages/sdk/core/index.ts";
 import { storeCommands } from "../../../../packages/sdk/cron/index.ts";
 import { onRealEngine, TOKEN } from "../../../support/fixture.ts";
-import { currentVersion, type PackageVersion, releases } from "../../../support/mixed-versions.ts";
-import {
-  beginRequest,
-  JOB_COMMANDS,
-  type StoppedCommand,
-  TASK_COMMANDS,
-  taskFactories,
-} from "./commands-to-interrupt.ts";
+import { currentVersion, type PackageVersion, release } from "../../../support/mixed-versions.ts";
+import { beginRequest, JOB_COMMANDS, TASK_COMMANDS, taskFactories } from "./commands-to-interrupt.ts";
 import { expectConsistentState, expectRetryCompletes, nameOf } from "./interruption-checks.ts";
 
 // Some tests stop a script at twenty points, and send a dozen requests after each.
@@ -17,7 +11,7 @@ vi.setConfig({ testTimeout: 60_000 });
 
 onRealEngine("a cron or once script interrupted at any command", (f) => {
   const client = () => storeCommands(restStore({ url: f.gateway.url, token: TOKEN, retry: { retries: 0 } }));
-  const callers = () => ({ stopped: client(), later: client(), current: true });
+  const callers = () => ({ stopped: client(), later: client() });
   const { newJob, newKey } = taskFactories(f);
 
   it.each(JOB_COMMANDS)(
@@ -67,22 +61,18 @@ onRealEngine(
       await f.gateway.command("FLUSHALL");
     });
 
-    for (const release of releases)
-      for (const [stopped, later] of [
-        [currentVersion, release],
-        [release, currentVersion],
-      ] as const)
-        describe(`interrupted in ${stopped.name}, continued by ${later.name}`, () => {
-          const callers = () => ({ stopped: commandsOf(stopped), later: commandsOf(later), current: false });
-          // Released versions create the record if it's missing, and set its TTL last.
-          const own = ({ unlisted }: StoppedCommand) => stopped === currentVersion || !unlisted;
-          it.each(JOB_COMMANDS.filter(own))("$what: the next caller finds consistent state (job)", (given) =>
-            expectConsistentState(f, callers(), given, newJob),
-          );
-          it.each(TASK_COMMANDS.filter(own))(
-            "$what: the next caller finds consistent state (once)",
-            (given) => expectConsistentState(f, callers(), given, newKey),
-          );
-        });
+    for (const [stopped, later] of [
+      [currentVersion, release],
+      [release, currentVersion],
+    ] as const)
+      describe(`interrupted in ${stopped.name}, continued by ${later.name}`, () => {
+        const callers = () => ({ stopped: commandsOf(stopped), later: commandsOf(later) });
+        it.each(JOB_COMMANDS)("$what: the next caller finds consistent state (job)", (given) =>
+          expectConsistentState(f, callers(), given, newJob),
+        );
+        it.each(TASK_COMMANDS)("$what: the next caller finds consistent state (once)", (given) =>
+          expectConsistentState(f, callers(), given, newKey),
+        );
+      });
   },
 );

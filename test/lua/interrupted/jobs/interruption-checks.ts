@@ -62,24 +62,22 @@ export async function expectRetryCompletes(
 export interface Callers {
   readonly stopped: CronCommands;
   readonly later: CronCommands;
-  /** Whether both use the current version, the only one whose guarantees hold at every stop point. */
-  readonly current: boolean;
 }
 
 /** Checks that a finished task stays recorded, an unfinished one runs under a later lease, and the history agrees. */
 export async function expectConsistentState(
   f: Fixture,
-  { stopped, later, current }: Callers,
+  { stopped, later }: Callers,
   testCase: StoppedCommand,
   newTask: TaskFactory,
 ): Promise<void> {
   await forEachStopPoint(f, stopped, testCase, newTask, async (task, afterCalls) => {
     const label = `after ${afterCalls} calls`;
-    if (current) await expectKeysHaveTtl(f, task, label);
+    await expectKeysHaveTtl(f, task, label);
     const { records } = await later.look({ tasks: [task], results: true }, {});
     const [record] = records;
     const hasSucceeded = record?.state === "succeeded";
-    const isListed = "job" in task && !testCase.unlisted && current;
+    const isListed = "job" in task && !testCase.unlisted;
     const successes = async () => (await runStatesOf(later, task)).filter((state) => state === "succeeded");
     if (isListed) expect(await successes(), label).toHaveLength(hasSucceeded ? 1 : 0);
 

@@ -1,0 +1,2 @@
+/** The last release. A rolling deployment can start from it, and its documented examples must keep working. */
+export const RELEASE = "ad821b55";
