@@ -3,12 +3,11 @@
 --   +attempt               The lease is adopted: a call with the same attempt ID but another owner has
 --                          received it. The lease keeps the first call's owner, whose cancel must not end it.
 --                          An extended vote also counts as adopted, because any such call may rely on it.
---   +=fence:expiry:nonce   The lease is that waiter's unconfirmed reservation. Earlier versions confirm it
---                          without removing the mark, but they change its expiry.
+--   +=fence:expiry:nonce   The lease is that waiter's unconfirmed reservation. The mark no longer applies
+--                          once the lease's expiry has changed.
 --
--- All marks are stored as one entry in front of `broken`, where every earlier version ignores them. Legacy
--- clients would reject an extra field. Decoding removes the entry, so it evicts nothing from the list.
--- Earlier versions drop it if they add 16 entries before this version saves the record again.
+-- All marks are stored as one entry in front of `broken`. Decoding removes the entry, so it evicts nothing
+-- from the list.
 local Form = require('locks.delimited')
 
 local Marks = {}
@@ -42,7 +41,7 @@ end
 function Marks.decode(record)
   record.marks = ''
   if not string.find(record.broken, '+', 1, true) then return end
-  -- An earlier version may have added entries in front.
+  -- In a record last saved by a build before 09f9eefe, other entries may come first.
   local before, marks, after = string.match(record.broken, '^([^+]*)([^,]*),?(.*)$')
   record.marks, record.broken = marks, before .. after
   for _, holder in ipairs(record.holders) do

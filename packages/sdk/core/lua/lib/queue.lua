@@ -9,7 +9,7 @@
 -- Changing the first waiter in the record therefore advances the queue without a write to the set. Stale
 -- entries are deleted afterward.
 --
--- Legacy builds wrote fractional tickets, which are truncated where an integer is needed.
+-- b1fa972's format has fractional tickets, which are truncated where an integer is needed.
 local Clock = require('locks.server-clock')
 local Form = require('locks.delimited')
 local Ttl = require('locks.ttl')
