@@ -185,9 +185,8 @@ it("the documented ACL permissions match the commands that the Lua scripts call"
   const called = calls.filter((call) => call !== "redis.pcall(unpack(words");
   const commands = called.map((call) => /'([A-Z]+)'$/.exec(call)?.[1]?.toLowerCase() ?? call);
   const listed = [...documented.join(" ").matchAll(/\+(\w+)/g)].map(([, command]) => command);
-  // Earlier releases use MGET, and may run with the same token during an upgrade.
   // Inspecting a `once` key uses PTTL.
-  expect([...new Set([...commands, "eval", "evalsha", "subscribe", "mget", "pttl"])].sort()).toEqual(
+  expect([...new Set([...commands, "eval", "evalsha", "subscribe", "pttl"])].sort()).toEqual(
     [...listed, "info", "scan", "strlen"].sort(),
   );
 });

@@ -140,7 +140,7 @@ onEveryEngine("the job list from cron.status()", (f) => {
     expect((await allJobs(cron, prefix)).jobs).toHaveLength(110);
   });
 
-  it("finds and indexes a job that's missing from the job index, as in the first release", async () => {
+  it("finds and indexes a job that's missing from the job index, as in b1fa972's format", async () => {
     const job = f.name();
     const list = "holdfast:jobs:{all}:names";
     await run(job);

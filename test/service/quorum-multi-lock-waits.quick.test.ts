@@ -119,8 +119,10 @@ describe.each(NAMES)("acquireAll through a quorum service, while %s is held", (b
   });
 });
 
-it("acquireAll keeps polling past maxRequests if it uses the quorum directly", async () => {
+it("acquireAll stops polling at maxRequests if it uses the quorum directly", async () => {
   await connect().locks.acquire("b", { ttlMs: 5000 });
-  const options = { waitMs: Number.POSITIVE_INFINITY, maxRequests: 2 };
-  expect(await connect().locks.acquireAll(NAMES, options)).toMatchObject({ names: NAMES });
+  const { locks } = connect();
+  const options = { waitMs: Number.POSITIVE_INFINITY };
+  await expect(locks.acquireAll(NAMES, { ...options, maxRequests: 2 })).rejects.toMatchObject(TIMEOUT);
+  expect(await locks.acquireAll(NAMES, options)).toMatchObject({ names: NAMES });
 });

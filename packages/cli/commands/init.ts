@@ -13,7 +13,7 @@ Run this command in a directory where the holdfast package is installed. It adds
 
 /**
  * Must be JSON, because wrangler lets the shell's variables override those in a dotenv file. The name matches
- * `.dev.vars*`, so Git also ignores it in projects from earlier releases.
+ * `.dev.vars*`, which Cloudflare's templates already keep out of Git.
  */
 const SECRETS_FILE = ".dev.vars.production.json";
 /** Wrangler skips null values, so deploying an unfilled file can't replace a live secret. */

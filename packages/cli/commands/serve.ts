@@ -62,7 +62,7 @@ async function serve(
   // Bypass the proxy for loopback addresses, because the service's own gateway runs on this machine.
   useProxy(env, true);
   const listenOptions = { host: options.host, port: options.port ?? portFromEnv(env) };
-  // Legacy: if no API key is set, ignore `UPSTASH_REDIS_URL` and use the memory store, as prerelease 6 and earlier did.
+  // If no API key is set, ignore `UPSTASH_REDIS_URL` and use the memory store.
   // The service would fail at startup if it used that database without an API key.
   const { rest, redis } = resolveDatabase(env.HOLDFAST_API_KEY ? env : { ...env, UPSTASH_REDIS_URL: "" });
   const isInMemory = !rest && !redis;

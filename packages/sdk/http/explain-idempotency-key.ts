@@ -41,8 +41,8 @@ export async function explainKey(
   let keyRecord: TaskRecord | null | undefined;
   const look: CronCommands["look"] = async (request, options) => {
     let reply = await commands.look(request, options);
-    // The lock service includes an outline of the response even if results weren't requested. Databases and legacy
-    // versions of the service don't, so in that case, request the full response.
+    // The lock service includes an outline of the response even if results weren't requested. Databases don't,
+    // so in that case, request the full response.
     if (!request.results && lacksStoredResponse(key, reply.records[0]))
       reply = await commands.look({ ...request, results: true }, options);
     [keyRecord] = reply.records;

@@ -56,8 +56,8 @@ async function peekResponse(once: Once, onceKey: string): Promise<MaybeStoredRes
 export function allowsCorrectedRequest(
   storedResponse: MaybeStoredResponse,
 ): storedResponse is StoredResponse {
-  // The fingerprint is left out when work may have been done. It's also missing from responses stored by legacy builds,
-  // which didn't record whether a redirect was thrown.
+  // The fingerprint is left out when work may have been done. It's also missing from formats that don't record
+  // whether a redirect was thrown.
   if (storedResponse?.fingerprint === undefined) return false;
   if (storedResponse.thrown && storedResponse.status < 400) return false;
   // The handler may still be writing a stream.

@@ -30,7 +30,7 @@ export async function computeFingerprints(
   const canonical = normalizedValues.every((value, i) => value === rawHeaderValues[i])
     ? exactHash
     : await computeHash(normalizedValues);
-  // Legacy: prerelease 1 compared forms by their bytes, and may have stored the response.
+  // b1fa972's format identifies a form by its bytes, so a stored response may have that fingerprint.
   return {
     exact: fields && bytes.length > 0 ? [exactHash, await hashBytes(rawHeaderValues)] : [exactHash],
     canonical,

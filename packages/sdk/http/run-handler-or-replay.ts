@@ -5,6 +5,7 @@ import type { OnceCall } from "../once/options.ts";
 import type { OnceOutcome, OnceRun } from "../once/outcome-types.ts";
 import { withResolvers } from "../runs/promise-with-resolvers.ts";
 import { commit, finalizeKeyClaim, shouldStoreResponse } from "./commit-or-release-key.ts";
+import { embedsOtherFingerprint } from "./embedded-fingerprint.ts";
 import {
   attachKeyClaim,
   type Claim,
@@ -14,7 +15,6 @@ import {
 import { findResponseOrReleaseKey } from "./idempotency-key-reuse.ts";
 import type { CheckedOptions } from "./idempotency-options.ts";
 import type { IdempotentRun } from "./idempotent-handler-context.ts";
-import { isLegacyFingerprintMismatch } from "./legacy.ts";
 import { hasSiblingWrapper } from "./nested-wrappers.ts";
 import { Problem, responseIfDisconnected, toHttpProblem } from "./problem-details.ts";
 import type { RequestFingerprints } from "./request-fingerprint.ts";
@@ -192,7 +192,7 @@ async function callOnce(
     for (const fingerprint of fingerprints.exact) {
       try {
         const onceOutcome = await once(name, runHandler, { ...times, ...storeOptions, fingerprint });
-        if (!isLegacyFingerprintMismatch(onceOutcome.result, fingerprints)) return onceOutcome;
+        if (!embedsOtherFingerprint(onceOutcome.result, fingerprints)) return onceOutcome;
       } catch (error) {
         if (!hasCode(error, "kind-mismatch")) throw error;
       }

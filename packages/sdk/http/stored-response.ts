@@ -8,8 +8,7 @@ import type { RequestHead } from "./request-head-and-body.ts";
 /**
  * A stored response, or the reason it wasn't stored.
  *
- * If you add a format that older versions must not replay, give it a `version` greater than 1. Also set `notKept`,
- * because prerelease 1 doesn't check `version`.
+ * If you add a format that older versions must not replay, give it a `version` greater than 1.
  */
 export type StoredResponse = {
   readonly status: number;
@@ -76,10 +75,7 @@ function encodeBody(bytes: Uint8Array<ArrayBuffer>): { text?: string; base64?: s
   return { base64: toBase64(bytes) };
 }
 
-/**
- * Stored if the handler started but its response is unknown. Clients get a 409 on replay. Only legacy builds send the
- * 504.
- */
+/** Stored if the handler started but its response is unknown. Clients get a 409 on replay, not this status. */
 export const INTERRUPTED_RESPONSE: StoredResponse = { status: 504, notKept: "interrupted" };
 
 /** Placeholder for a response too large for the lock service. Its status is unknown. */
@@ -124,7 +120,7 @@ export async function replayResponse(
   }
   const { status, text, base64 } = storedResponse;
   const headers = new Headers(storedResponse.headers.map(([name, value]) => [name, value]));
-  // Legacy builds stored this header, which is Next.js's copy of a cookie. Cookies must not be replayed.
+  // Some stored responses have this header, which is Next.js's copy of a cookie. Cookies must not be replayed.
   headers.delete("x-middleware-set-cookie");
   headers.set("idempotent-replayed", "true");
   if (status === 204 || status === 205 || status === 304) return new Response(null, { status, headers });

@@ -2,8 +2,8 @@ import { redactSecrets } from "../runs/attempt/redact-error-secrets.ts";
 import { decodeResult, type StoredResult } from "../runs/results/serialize-result.ts";
 import type { FailedReply } from "./commands/piggyback-on-lock-requests.ts";
 
-// A failed attempt stores its error as a string that every version can read. Details go in the result field, where
-// legacy builds don't look. Other error fields aren't stored, because they often contain the request and its secrets.
+// A failed attempt stores its error as a string, and its details in the result field. Other error fields aren't
+// stored, because they often contain the request and its secrets.
 
 const ERROR_FIELDS = ["name", "message", "code", "status", "statusCode"];
 const MAX_FIELD_LENGTH = 4096;

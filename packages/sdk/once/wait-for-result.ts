@@ -29,10 +29,7 @@ const STREAM_OPEN_WAIT_MS = 500;
  * a result doesn't expire between polls.
  */
 const POLLING_BACKOFF = { firstMs: 50, factor: 1.5, maxMs: 800 };
-/**
- * Poll delays while listening for notifications. Polling continues because a notification can be lost, and legacy
- * builds don't send any.
- */
+/** Poll delays while listening for notifications. Polling continues because a notification can be lost. */
 const LISTENING_BACKOFF = { firstMs: 1000, factor: 2, maxMs: 5000 };
 
 /** `requestsPerTry` is the number of requests that each try counts toward `maxRequests`. */

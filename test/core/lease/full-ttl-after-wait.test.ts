@@ -55,7 +55,7 @@ onEveryEngine("P14 a lease granted with much less than its TTL remaining", (fixt
       expect((await take(locks)).remainingMs()).toBeGreaterThan(9500);
     });
 
-    it("is extended if an older lock service granted a shorter TTL", async () => {
+    it("is extended if the backend granted a shorter TTL", async () => {
       const connection = storeConnection(restStore(restOptions(fixture)), "holdfast");
       const { commands } = connection;
       const locks = createLocksOver({

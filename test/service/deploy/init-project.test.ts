@@ -73,7 +73,7 @@ it("Git and Docker ignore both the secrets file and secrets.env", () => {
       .split("\n");
   execFileSync("git", ["init", "--quiet"], { cwd: project });
   expect([project, ROOT, WORKER].map(ignoredIn)).toEqual([files, files, files]);
-  // Projects from earlier releases have this rule, and their owners may not rerun `holdfast init`.
+  // Cloudflare's templates have this rule.
   expect(matchesGlob(SECRETS_FILE, ".dev.vars*")).toBe(true);
 
   const dockerRules = readFileSync(join(ROOT, ".dockerignore"), "utf8").split("\n");

@@ -68,8 +68,6 @@ export interface StoreLeaseCommands extends LeaseCommands {
   readonly confirmsEveryGrant?: boolean;
   /** Whether a lease is a majority of votes. Unset if the commands don't know. See `isQuorumLease`. */
   readonly isQuorum?: boolean;
-  /** Whether each command is a request to the lock service. */
-  readonly isServiceClient?: boolean;
   /** Commands for `update`, if the store supports values. */
   readonly values?: ValueCommands;
 }

@@ -1,5 +1,4 @@
 import { elapsedMs, type Instant, sleep } from "../clock.ts";
-import type { StoreLeaseCommands } from "../commands/lease-commands.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
 import type { AcquireCall, BusyReply } from "../queue/acquire-call.ts";
 import { msUntilLastPoll } from "../queue/poll-planner.ts";
@@ -13,37 +12,24 @@ export function isPolling({ busy, options }: AcquireCall): boolean {
   return options.waitMs > 0 && busy?.retryInMs !== undefined;
 }
 
-/**
- * Through the service, polling honors `maxRequests` and keeps its attempt if a poll fails. Legacy: a `quorumStore`
- * has never done either, and enforcing the limit would make working programs time out.
- */
-export function isPollingService(
-  { isServiceClient = false }: StoreLeaseCommands,
-  call: AcquireCall,
-): boolean {
-  return isServiceClient && isPolling(call);
+/** A call that doesn't poll applies `maxRequests` to each lock that it waits for instead. */
+export function pollsLeft(call: AcquireCall): number {
+  return isPolling(call) ? call.options.maxRequests - call.requests : Number.POSITIVE_INFINITY;
 }
 
-export function pollsLeft(commands: LockCommands, call: AcquireCall): number {
-  return isPollingService(commands, call)
-    ? call.options.maxRequests - call.requests
-    : Number.POSITIVE_INFINITY;
-}
-
-/** Whether to poll again after `unavailable`. Through the service, the limits are the same as for a single lock. */
-export function canPollAgain(commands: LockCommands, call: AcquireCall): boolean {
-  if (!isPollingService(commands, call)) return isPolling(call);
-  return pollsLeft(commands, call) > 0 && call.msSinceBusyReply() < QUEUE_RETENTION_MS;
+/** Whether to poll again after `unavailable`. The limits are the same as for a single lock. */
+export function canPollAgain(call: AcquireCall): boolean {
+  return isPolling(call) && pollsLeft(call) > 0 && call.msSinceBusyReply() < QUEUE_RETENTION_MS;
 }
 
 /** Spreads the remaining polls over the wait, and leaves time for a final one. Throws if the wait is over. */
 export async function sleepUntilNextPoll(
-  { clock, commands }: WaitContext<LockCommands>,
+  { clock }: WaitContext<LockCommands>,
   call: AcquireCall,
   lastSentAt: Instant,
 ): Promise<void> {
   const { name, retryInMs = 0 } = call.busy as BusyReply;
-  const [leftMs, pollCount] = [call.leftMs(), pollsLeft(commands, call)];
+  const [leftMs, pollCount] = [call.leftMs(), pollsLeft(call)];
   if (leftMs <= 0 || pollCount <= 0) throw call.timeoutError(name);
   const spreadDelayMs = Number.isFinite(leftMs) ? leftMs / pollCount : 0;
   const lastPollInMs = msUntilLastPoll(leftMs, elapsedMs(clock, lastSentAt));

@@ -127,7 +127,7 @@ export class LeaseState {
     return this.#isConfirmedByStore;
   }
 
-  /** An adopted mutex lease may really be a read/write lease, because legacy builds omitted `kind` from lease JSON. */
+  /** An adopted mutex lease may really be a read/write lease, because b1fa972's lease JSON has no `kind`. */
   get mayBeReadWrite(): boolean {
     const { kind } = this.#leaseInfo;
     return kind === "readwrite" || (kind === "mutex" && this.#origin === "adopted");

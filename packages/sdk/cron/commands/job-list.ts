@@ -7,7 +7,7 @@ import { sendScript } from "../../runs/commands/send-script.ts";
 import type { BeginAsk, FinishAsk } from "../../runs/commands/task-commands.ts";
 import { listingRetentionMs } from "../schedule/retention-periods.ts";
 import { createJobReader } from "./job-reader.ts";
-import { scanLegacyJobs } from "./legacy.ts";
+import { scanUnlistedJobs } from "./scan-unlisted-jobs.ts";
 import type { OccurrenceTask } from "./script-arguments.ts";
 import { noteFailureScript, readListScript, updateListScript } from "./scripts.generated.ts";
 
@@ -72,10 +72,10 @@ export function createJobList(store: Store, namespace: string) {
     );
   }
   const readJobList = async (prefix: string, offset: number, count: number, options: RunOptions) => {
-    const [legacyScanCursor = "", ...names] = decodeStrings(
+    const [savedScanCursor = "", ...names] = decodeStrings(
       await sendScript(store, readListScript, keys, [prefix, offset, count], options),
     );
-    return { scanned: legacyScanCursor, names };
+    return { scanned: savedScanCursor, names };
   };
   /** @param ttlMs How long to keep the jobs listed. */
   async function add(jobs: readonly string[], ttlMs: number, options: RunOptions): Promise<void> {
@@ -126,7 +126,7 @@ export function createJobList(store: Store, namespace: string) {
         names.push(...page.names);
         scanCursor = page.scanned || "0";
       }
-      const legacyJobsPage = await scanLegacyJobs(
+      const unlistedPage = await scanUnlistedJobs(
         store,
         namespace,
         readJobList,
@@ -135,8 +135,8 @@ export function createJobList(store: Store, namespace: string) {
         options,
       );
       return {
-        names: [...names, ...legacyJobsPage.names.filter((name) => name.startsWith(prefix))],
-        cursor: legacyJobsPage.cursor,
+        names: [...names, ...unlistedPage.names.filter((name) => name.startsWith(prefix))],
+        cursor: unlistedPage.cursor,
       };
     },
   };

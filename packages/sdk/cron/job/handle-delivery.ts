@@ -11,10 +11,10 @@ import type { Missed } from "../status/missed-runs.ts";
 import type { DeliveryOrigin } from "./delivery-origin.ts";
 import { type Outcome, toDeliveryOutcome } from "./delivery-outcome.ts";
 import { executeOccurrence } from "./execute-occurrence.ts";
-import { findLegacyResult } from "./legacy.ts";
 import type { JobContext } from "./lock-and-start-separately.ts";
 import { type ParsedRunOptions, parseRunOptions, replanCollidingRun } from "./parse-run-options.ts";
 import type { CronRunOptions } from "./run-options.ts";
+import { findUnnormalizedResult } from "./unnormalized-result.ts";
 
 /** The argument passed to a job's function. */
 export interface Run extends Attempt {
@@ -68,12 +68,12 @@ async function runOccurrence<T>(
   fn: JobFunction<T>,
 ): Promise<TaskRunResult<T>> {
   if (parsedRun.force) await reopenOccurrence(context, parsedRun);
-  const legacyResult = await findLegacyResult(
+  const storedResult = await findUnnormalizedResult(
     context,
     parsedRun,
     retryOptionsForStart(context, parsedRun.plan),
   );
-  if (legacyResult) return legacyResult;
+  if (storedResult) return storedResult;
   const scheduledEpochMs = parsedRun.occurrence.scheduledAt;
   const scheduledAt = scheduledEpochMs === undefined ? undefined : new Date(scheduledEpochMs);
   const onAttemptStarted = (attemptNumber: number, previousScheduledAt: number | null) =>

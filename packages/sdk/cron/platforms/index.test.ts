@@ -55,15 +55,16 @@ describe("fromVercel", () => {
     const calls: CronRunOptions[] = [
       fromVercel(told),
       { ...fromVercel(told), overlap: "queue" },
+      // @ts-expect-error The run's own job name would silently replace this one.
       { job: told.name, ...fromVercel(told) },
       fromVercel(untyped),
-      { job: "other", ...fromVercel(untyped) },
+      { job: "other", ...fromVercel(untyped as Request) },
       { job: "other", ...fromVercel(request(SCHEDULE)) },
     ];
     for (const options of calls) expect(options).toMatchObject(run);
   });
 
-  it("returns the schedule for a legacy cron request and no options for a manual request", () => {
+  it("returns the schedule for a `crons` request and no options for a manual request", () => {
     expect(fromVercel(request({ "x-vercel-cron-schedule": "0 3 * * *" }))).toEqual({
       schedule: "0 3 * * *",
       firedBy: "0 3 * * *",
@@ -90,7 +91,7 @@ describe("fromVercel", () => {
     ["0,1 * * * *", "12:00:58", "12:00"],
     ["*/59 * * * *", "12:59:58", "12:59"],
   ])(
-    "assigns a legacy cron job with schedule %s that starts at %s to the %s occurrence",
+    "assigns a `crons` job with schedule %s that starts at %s to the %s occurrence",
     (expression, startsAt, time) => {
       const options = { ...fromVercel(request({ "x-vercel-cron-schedule": expression })), job: "report" };
       const { occurrence } = identifyOccurrence(options, Date.parse(`2026-11-16T${startsAt}Z`));

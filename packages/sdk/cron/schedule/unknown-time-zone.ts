@@ -3,8 +3,7 @@ import { deriveTriggerTime } from "./derive-scheduled-time.ts";
 import type { Occurrence } from "./occurrence.ts";
 import { type Schedule, timesBetween } from "./parse-schedule.ts";
 
-// Handles calls that pass no time zone, although their scheduler may fire in a zone other than the default. Such calls
-// have relied on this since earlier releases.
+// Handles calls that pass no time zone, although their scheduler may fire in a zone other than the default.
 //
 // If `0 9-17 * * *` fires in a zone that's an hour behind, the deliveries at 17:00 and 18:00 would both be attributed
 // to 17:00, and the second would be skipped. So the second gets its own occurrence, named after 18:00. This is a

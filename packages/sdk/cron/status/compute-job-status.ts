@@ -78,7 +78,7 @@ function effectiveRunState({ state, startedAt }: RunRecord, now: number): JobSta
 
 /**
  * Infers the state from the last success and failure when the history has no started run. That happens if the runs
- * expired, or if a legacy build let skipped deliveries push them out of the history.
+ * expired, or in b1fa972's format, where skipped deliveries can push them out of the history.
  */
 function stateWithoutRuns({ runs, schedule, lastSucceededAt, lastFailedAt }: JobHistory): JobStatus["state"] {
   // The job stopped so long ago that it's no longer listed.
@@ -104,7 +104,7 @@ function firstTimeWithoutSuccess(
 /** Returns the time through which successful runs cover the schedule, if any. */
 function findSuccessCutoff({ runs, lastSucceededAt, succeededUntil, now }: JobHistory): number | undefined {
   if (lastSucceededAt === null) return undefined;
-  // Legacy: prerelease 3 and earlier record when a run succeeded, but not its scheduled time (`succeededUntil`). Their
+  // Formats up to 9f9c896a's record when a run succeeded, but not its scheduled time (`succeededUntil`). Their
   // history entries have the scheduled time, so rely on those as far back as they go.
   const recordedSuccessCutoff =
     succeededUntil ?? Math.min(lastSucceededAt, runs.at(-1)?.startedAt ?? lastSucceededAt);
@@ -118,7 +118,7 @@ function findError({ runs, lastSucceededAt, lastFailedAt, lastError, now }: JobH
   const hasRecordedFailure = (lastFailedAt ?? 0) > succeededAt;
   if (hasRecordedFailure && lastError) return lastError;
   // Also search the history, because the job record can miss failures. A crash isn't recorded there until the next run
-  // starts under the job's lock, and prerelease 1 recorded no failures there.
+  // starts under the job's lock, and b1fa972's format has no failures there.
   const endedRuns = runs.filter((run) => hasStarted(run) && effectiveRunState(run, now) !== "running");
   const failures = endedRuns.filter((run, i) => {
     // The time of a crash is unknown, so the crash counts as resolved only if a run that started later succeeded.

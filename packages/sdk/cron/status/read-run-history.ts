@@ -4,8 +4,8 @@ import type { RunsClientContext } from "../../runs/client-context.ts";
 import { newerFormatError } from "../../runs/commands/decode-replies.ts";
 import type { RunRecord, TaskRecord } from "../../runs/commands/task-commands.ts";
 import { checkJob, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
-import { toLegacyTask } from "../schedule/legacy.ts";
 import { type JobTask, parseOccurrence } from "../schedule/occurrence.ts";
+import { toUnnormalizedTask } from "../schedule/unnormalized-names.ts";
 
 export async function readHistory(
   { commands }: RunsClientContext,
@@ -16,7 +16,7 @@ export async function readHistory(
   const { limit = 50 } = checkKnown(options, ["limit"], "history option");
   checkWhole("limit", limit, 1, TASK_LIMITS.runs.max);
   const { runs } = await commands.history({ job, limit }, {});
-  // Legacy: prerelease 1 may have stored the job under its unnormalized name.
+  // b1fa972's format stores the job under its unnormalized name.
   const runRecords =
     runs.length > 0 || job === name ? runs : (await commands.history({ job: name, limit }, {})).runs;
   return runRecords.slice(0, limit);
@@ -31,7 +31,7 @@ export async function readOccurrence(
   const task = { job: checkJob(job), occurrence: id };
   const occurrenceRecord =
     (await readTaskRecord(clientContext, task)) ??
-    (await readTaskRecord(clientContext, toLegacyTask(task, job, occurrence)));
+    (await readTaskRecord(clientContext, toUnnormalizedTask(task, job, occurrence)));
   if (occurrenceRecord?.state === "unknown") throw newerFormatError();
   return occurrenceRecord;
 }

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { encodeResult } from "./serialize-result.ts";
-import { ALL_CODECS, LEGACY_CODECS } from "./value-codecs.ts";
+import { ALL_CODECS, BASIC_CODECS } from "./value-codecs.ts";
 
 it("encodeResult stops serializing as soon as the result exceeds the size limit", () => {
   let reads = 0;
@@ -27,7 +27,7 @@ it.each<[string, (read: () => void) => unknown]>([
   expect(reads).toBeLessThan(100);
 });
 
-it.each([LEGACY_CODECS, ALL_CODECS])(
+it.each([BASIC_CODECS, ALL_CODECS])(
   "encodeResult reports that a 200 MB byte array exceeds the size limit",
   (notation) => {
     const bytes = new Uint8Array(200_000_000);

@@ -1,8 +1,8 @@
 import { HoldfastError } from "../../core/index.ts";
-import { ALL_CODECS, type Codecs, LEGACY_CODECS } from "./value-codecs.ts";
+import { ALL_CODECS, BASIC_CODECS, type Codecs } from "./value-codecs.ts";
 
 // Results are stored as JSON. Values that JSON would change, such as a Date or BigInt, are listed separately by path
-// and type, so legacy builds that ignore the list can still read plain JSON.
+// and type, so a reader that ignores the list still gets plain JSON.
 
 export interface StoredResult {
   /** `null` if the result is `undefined` or can't be stored. */
@@ -15,7 +15,7 @@ export interface StoredResult {
 type ValuePath = readonly (string | number)[];
 
 /** Never throws, because the work is done regardless of what it returned. */
-export function encodeResult(result: unknown, maxLength: number, codecsByType = LEGACY_CODECS): StoredResult {
+export function encodeResult(result: unknown, maxLength: number, codecsByType = BASIC_CODECS): StoredResult {
   if (result === undefined) return { json: null };
   const codecs = Object.entries(codecsByType);
   const encoderState: EncoderState = {

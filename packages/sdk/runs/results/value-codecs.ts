@@ -16,9 +16,10 @@ const collectionSize = (collection: { size: number }) => collection.size;
 const byteLength = (bytes: Bytes) => bytes.byteLength;
 
 /**
- * The codecs that legacy builds can also read. Bytes are stored as number arrays, at up to four characters per byte.
+ * The codecs of job results. Bytes are stored as number arrays, at up to four characters per byte. `once` results in
+ * formats up to ad821b55's use these too.
  */
-export const LEGACY_CODECS: Codecs = {
+export const BASIC_CODECS: Codecs = {
   undefined: { matches: (value) => value === undefined, encode: () => undefined, decode: () => undefined },
   number: {
     matches: (value) => typeof value === "number" && !Number.isFinite(value),
@@ -100,7 +101,7 @@ function createAllCodecs(): Codecs {
     "base64 ArrayBuffer": base64Codec(hasTypeTag("ArrayBuffer"), (bytes) => bytes.buffer),
     "base64 Buffer": base64Codec(isBuffer, toBuffer),
     ...Object.fromEntries(bufferViewCodecs),
-    ...LEGACY_CODECS,
+    ...BASIC_CODECS,
   };
 }
 

@@ -48,8 +48,8 @@ export function checkName(c: ServiceContext, name: string): void {
 }
 
 /**
- * How long a lease can outlive its token. Earlier client versions request 150-second leases, and this margin lets them
- * keep renewing until the token expires.
+ * How long a lease can outlive its token. The margin lets a holder with a lease of a few minutes keep renewing until
+ * the token expires.
  */
 const MAX_MINUTES_PAST_EXPIRY = 5;
 

@@ -3,7 +3,6 @@ import type { AlertsOptions } from "../options/alerts.ts";
 import { type Alert, createAlert } from "./create-alert.ts";
 import { type AlertRule, type DetectedProblem, lostLeaseProblem } from "./describe-problems.ts";
 import { type AlertCheckResult, findProblemStates, findProblems } from "./evaluate-rules.ts";
-import { legacyProblemStartTime } from "./legacy.ts";
 
 /** The stored record of what a webhook was sent. Later versions may add fields. */
 export interface SentAlertsState {
@@ -91,8 +90,9 @@ function resolveAlerts(
   checkResult: AlertCheckResult,
   options: AlertsOptions,
 ) {
+  // An alert stored without `since` has one start time for all its problems.
   const problems = openAlerts.flatMap(({ alert, keys, since }) =>
-    keys.map((key) => ({ key, rule: alert.rule, since: since?.[key] ?? legacyProblemStartTime(alert) })),
+    keys.map((key) => ({ key, rule: alert.rule, since: since?.[key] ?? alert.since })),
   );
   const stateByKey = findProblemStates(problems, checkResult, options);
   const stillOpenAlerts: OpenAlert[] = [];

@@ -16,7 +16,7 @@ export interface CheckSchedule {
   readonly nextAt: number;
   /** When a new loss could appear in the history even without activity. */
   readonly historyAt?: number | undefined;
-  /** Like `nextAt`, but only for locks and jobs. Legacy plans lack it. */
+  /** Like `nextAt`, but only for locks and jobs. Some stored plans lack it. */
   readonly inventoryAt?: number | undefined;
   readonly failure: string;
 }

@@ -1,6 +1,6 @@
 // Each history write publishes a message listing the locks that changed.
 
-/** Means that any lock may have changed. Earlier versions send only this. */
+/** Means that any lock may have changed. */
 const ANY_LOCK_CHANGED = "1";
 /** Subscribers reject messages much longer than this. */
 const MAX_MESSAGE_LENGTH = 16_000;

@@ -54,7 +54,7 @@ export async function addDiscoveredTenants(
   await awaitReply(addTenants(context, tenants, Date.now() - TENANT_BACKDATE_MS));
 }
 
-/** Jobs normally add themselves, but a job that has only run on Holdfast's first release isn't listed yet. */
+/** Jobs normally add themselves, but b1fa972's format has no job list, and a list can also be lost. */
 async function addToJobList(context: TenantContext, jobs: readonly string[]): Promise<void> {
   const { list } = createJobOverview(context.db.store, context.service.namespaceOf(context));
   const batches = chunk(jobs, JOBS_PER_COMMAND);

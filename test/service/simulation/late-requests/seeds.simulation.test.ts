@@ -31,9 +31,9 @@ describe.each([
   });
 });
 
-// If you change the simulation, search the releases named below for new seeds.
+// If you change the simulation, search the commits named below for new seeds.
 
-// These seeds find an old token in prerelease 18.
+// These seeds find an old token in 559524b8.
 it.each([
   { seed: 128_045, usesService: true, nodeCount: 0, fault: "a duplicate request has the lock" },
   { seed: 500_030, usesService: false, nodeCount: 3, fault: "a cancel has recreated the record" },
@@ -43,7 +43,7 @@ it.each([
   expect(grantCount).toBeGreaterThan(0);
 });
 
-// The first five seeds find a second holder in prerelease 17, and the others in prerelease 18.
+// The first five seeds find a second holder in 7b41acec, and the others in 559524b8.
 it.each([
   { seed: 14, fault: "an extend request arrives after a later grant" },
   { seed: 52, fault: "an extend request arrives after a later grant" },

@@ -30,8 +30,7 @@ local JOB_FIELDS = {
   Hash.number('started_at', 'started'),
   -- ID of the most recently started run. Skipped deliveries never evict it from the history.
   Hash.text('latest_run', 'run'),
-  -- Number of runs started, used to decide when to trim the history (record-attempt-start.lua). Legacy builds
-  -- don't increment it.
+  -- Number of runs started, used to decide when to trim the history (record-attempt-start.lua).
   Hash.number('run_count', 'runs', 0),
   Hash.number('succeeded_at', 'success'),
   -- The latest scheduled time (`counts_for`) of any successful task. It can't be taken from the most recent

@@ -35,9 +35,6 @@ const AT_MOST_DAILY_PATTERN = /^(\d+) +\d+ /;
  * The job name includes the schedule's namespace, as in `tenant-a/digest`. Keep the namespace, or only one tenant's job
  * will run.
  *
- * For a `VercelRun`, the result always includes `job`. It's typed as `any` so that it compiles both on its own and when
- * spread after a default `job`. `cron.run` still validates the options at runtime.
- *
  * @param run - The request, or the `handleSchedule` argument.
  * @throws HoldfastError `invalid-argument` if the schedule's name or time is missing.
  * @example
@@ -47,8 +44,7 @@ const AT_MOST_DAILY_PATTERN = /^(\d+) +\d+ /;
  * });
  * ```
  */
-// biome-ignore lint/suspicious/noExplicitAny: TypeScript rejects `{ job, ...result }` if the result's `job` is required, and `cron.run(result)` if it's optional.
-export function fromVercel(run: VercelRun): any;
+export function fromVercel(run: VercelRun): VercelOccurrence & { readonly job: string };
 export function fromVercel(run: { readonly headers: Headers } | VercelRun): VercelOccurrence;
 export function fromVercel(run: { readonly headers: Headers } | VercelRun): VercelOccurrence {
   if (!("headers" in run)) return optionsFromScheduledRun(run);

@@ -37,8 +37,7 @@ local TASK_FIELDS = {
   Hash.text('forgotten_by', 'forgotten'),
   -- `once` only: the latest attempt whose result is shared with waiting calls but not retained.
   Hash.number('shared_attempt', 'shared', 0),
-  -- The shared result's types. They aren't stored in `result_types` because legacy builds don't clear that
-  -- field, so the types would be applied to a later result.
+  -- The shared result's types, in place of `result_types`.
   Hash.text('shared_types', 'sharedtypes'),
   Hash.number('started_at', 'started'),
   Hash.number('ended_at', 'ended'),

@@ -58,7 +58,7 @@ function JobTableRow({ row }: { row: JobRow }) {
   );
 }
 
-type JobStatusFields = Pick<JobRow, "overdue" | "lastSucceededAt" | "runs">;
+type JobStatusFields = Pick<JobRow, "overdue" | "lastSucceededAt" | "state" | "error" | "runs">;
 
 /** If the job is overdue and its latest run didn't fail, shows `missed`, because an old success would be misleading. */
 export function LatestRun({ job }: { job: JobStatusFields }) {

@@ -18,41 +18,38 @@ test.each([
   [
     "as missed if its last success is too old",
     true,
-    [run("succeeded", 10)],
+    "succeeded",
+    null,
     "missed",
     /^hasn't run for 90 s; check/,
   ],
   [
     "as failed, with the first line of the error",
     true,
-    [run("failed", 20, full), run("succeeded", 10)],
+    "failed",
+    full.error,
     "failed",
     /^Error: no space left$/,
   ],
   [
     "as failed, skipping blank lines in the error",
     false,
-    [run("failed", 20, { error: "Error: \n\n  Invalid call \r\nmore" })],
+    "failed",
+    "Error: \n\n  Invalid call \r\nmore",
     "failed",
     /^Error: Invalid call$/,
   ],
   [
-    "as failed if a skipped run follows the failure",
-    false,
-    [run("skipped", 30), run("failed", 20, full)],
-    "failed",
-    /no space/,
-  ],
-  [
     "as abandoned if its run was interrupted",
     false,
-    [run("abandoned", 20)],
+    "abandoned",
+    null,
     "abandoned",
     /^a run was interrupted/,
   ],
-  ["as succeeded, with no problem message", false, [run("succeeded", 10)], "succeeded", undefined],
-] as const)("a job is shown %s (overdue: %s)", (_, overdue, runs, state, problem) => {
-  const job = { overdue, lastSucceededAt: 10, runs };
+  ["as succeeded, with no problem message", false, "succeeded", null, "succeeded", undefined],
+] as const)("a job is shown %s (overdue: %s)", (_, overdue, reportedState, error, state, problem) => {
+  const job = { overdue, lastSucceededAt: 10, state: reportedState, error };
   expect(stateOfJob(job)).toBe(state);
   if (problem === undefined) expect(describeProblem(job, ago)).toBeUndefined();
   else expect(describeProblem(job, ago)).toMatch(problem);

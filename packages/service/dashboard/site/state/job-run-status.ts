@@ -42,22 +42,15 @@ export function runDurationMs({ state, startedAt, endedAt }: Run): number | unde
 interface JobStatus {
   readonly overdue: boolean;
   readonly lastSucceededAt: number | null;
-  /** Missing from lists that omit runs. */
-  readonly runs?: readonly Run[];
-  /** Older service versions don't send `state` or `error` with the runs. */
-  readonly state?: RunState | null;
-  readonly error?: string | null;
+  readonly state: RunState | null;
+  readonly error: string | null;
 }
 
 function hasFailed(state: RunState | null): boolean {
   return state === "failed" || state === "abandoned";
 }
 
-export function stateOfJob({
-  overdue,
-  runs = [],
-  state = findLatestRun(runs)?.state ?? null,
-}: JobStatus): RunState | null {
+export function stateOfJob({ overdue, state }: JobStatus): RunState | null {
   return overdue && !hasFailed(state) ? "missed" : state;
 }
 
@@ -80,7 +73,7 @@ export function describeProblem(
   formatElapsed: (timestamp: number) => string,
 ): string | undefined {
   if (!hasProblem(job)) return undefined;
-  const { lastSucceededAt, runs = [], error = findLatestRun(runs)?.error } = job;
+  const { lastSucceededAt, error } = job;
   if (error) return summarizeError(error);
   const state = stateOfJob(job);
   if (state !== "missed") return state === "failed" ? "a run failed (no message)" : "a run was interrupted";

@@ -3,7 +3,8 @@ import type { RunOptions, Store } from "../../core/index.ts";
 import { jobKeyPattern, parseJobKey } from "../../runs/commands/redis-key-names.ts";
 import { TASK_LIMITS } from "../../runs/limits-and-validation.ts";
 
-// Prerelease 1 doesn't maintain a job list, so its jobs are found by scanning keys and then added to the list.
+// Finds jobs that aren't in the job list by scanning keys, and lists them. b1fa972's format has no job list, and a
+// list can also be lost.
 
 /** A page scans at most 10,000 keys, which limits its cost. */
 const SCANS_PER_PAGE = 10;
@@ -27,7 +28,7 @@ type UpdateJobList = (
 ) => Promise<unknown>;
 
 /** Returns the previously unlisted jobs and the next cursor. */
-export async function scanLegacyJobs(
+export async function scanUnlistedJobs(
   store: Store,
   namespace: string,
   readJobList: ReadJobList,
