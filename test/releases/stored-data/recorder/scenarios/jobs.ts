@@ -1,0 +1,56 @@
+import { KEYS, signedRequest } from "../../../../cron/platforms/qstash/signed-request.ts";
+import { atHour, HOUR_MS, HOURLY, LAMBDA_EVENTS, lambdaContext, UNNORMALIZED_RUNS } from "../../inputs.ts";
+import { advance, type Scenarios } from "../scenario.ts";
+
+/** More runs than `cron.status` reads. */
+const FAILURE_COUNT = 13;
+
+const fail = () => Promise.reject(new Error("no network"));
+
+export const JOB_SCENARIOS = {
+  jobs: {
+    async record({ build, store }) {
+      const cron = build.createCron({ store });
+      const occurrence = atHour(0);
+      await cron.run({ ...HOURLY, job: "report", occurrence, metadata: { by: "ada" } }, () => ({ sent: 3 }));
+      await cron.run({ ...HOURLY, job: "flaky", occurrence, attempts: 2 }, fail);
+      await new Promise<void>((started) => {
+        void cron.run({ ...HOURLY, job: "slow", occurrence }, () => new Promise(() => started()));
+      });
+    },
+  },
+
+  unnormalizedJobs: {
+    async record({ build, store }) {
+      for (const run of UNNORMALIZED_RUNS) await build.createCron({ store }).run(run, () => "done");
+    },
+  },
+
+  overdueJobs: {
+    async record({ build, store }) {
+      const cron = build.createCron({ store });
+      for (const job of ["backfilled", "failing"])
+        await cron.run({ ...HOURLY, job, occurrence: atHour(0) }, () => {});
+      await advance(3.5 * HOUR_MS);
+      await cron.run({ ...HOURLY, job: "backfilled", occurrence: atHour(1) }, () => {});
+      for (let i = 0; i < FAILURE_COUNT; i++)
+        await cron.run({ ...HOURLY, job: "failing", occurrence: atHour(1), attempts: 100 }, fail);
+    },
+  },
+
+  platformJobs: {
+    since: "59667d3f",
+    async record({ build, store }) {
+      const options = { store, env: KEYS, overlap: "skip" } as const;
+      await build.withQStash("message", () => {}, options)(await signedRequest("msg_1"));
+      for (const [job, event] of Object.entries(LAMBDA_EVENTS))
+        await build.withEventBridge<object, ReturnType<typeof lambdaContext>, string>(
+          job,
+          async () => "done",
+          {
+            store,
+          },
+        )(event, lambdaContext());
+    },
+  },
+} satisfies Scenarios;
