@@ -1,0 +1,93 @@
+import { expect, it, vi } from "vitest";
+import { createCron } from "../../../packages/sdk/cron/index.ts";
+import { withEventBridge, withQStash } from "../../../packages/sdk/cron/platforms/index.ts";
+import { KEYS, signedRequest } from "../../cron/platforms/qstash/signed-request.ts";
+import { atHour, HOURLY, LAMBDA_EVENTS, lambdaContext, UNNORMALIZED_RUNS } from "./inputs.ts";
+import { forEachFixture } from "./open-fixture.ts";
+
+forEachFixture("jobs", "jobs", (f) => {
+  const cron = () => createCron({ store: f.store });
+  const run = { ...HOURLY, occurrence: atHour(0) };
+
+  it("a successful occurrence doesn't run again, and keeps its result and history", async () => {
+    const work = vi.fn();
+    expect(await cron().history("report")).toMatchObject([{ state: "succeeded", metadata: { by: "ada" } }]);
+    const outcome = await cron().run({ ...run, job: "report" }, work);
+    expect(outcome).toMatchObject({ outcome: "skipped", why: "succeeded", result: { sent: 3 } });
+    expect(work).not.toHaveBeenCalled();
+  });
+
+  it("a failed attempt counts toward the limit", async () => {
+    const outcome = await cron().run({ ...run, job: "flaky", attempts: 2 }, () =>
+      Promise.reject(new Error()),
+    );
+    expect(outcome).toMatchObject({ outcome: "gave-up", attempts: 2 });
+  });
+
+  it("a running occurrence doesn't start again", async () => {
+    expect(await cron().run({ ...run, job: "slow" }, vi.fn())).toMatchObject({ why: "running" });
+  });
+
+  it("status reports every job, even if the job list lacks it", async () => {
+    const { jobs } = await cron().status();
+    expect(jobs.toSorted((a, b) => a.job.localeCompare(b.job))).toMatchObject([
+      { job: "flaky", schedule: HOURLY.schedule, state: "failed", error: "Error: no network" },
+      { job: "report", schedule: HOURLY.schedule, state: "succeeded", error: null },
+      { job: "slow", schedule: HOURLY.schedule, state: "running" },
+    ]);
+  });
+});
+
+forEachFixture("unnormalizedJobs", "jobs and occurrences with unnormalized names", (f) => {
+  const cron = () => createCron({ store: f.store });
+
+  it("run doesn't repeat them", async () => {
+    for (const run of UNNORMALIZED_RUNS)
+      expect(await cron().run(run, vi.fn()), run.job).toMatchObject({ why: "succeeded", result: "done" });
+  });
+
+  it("look finds them", async () => {
+    // Only a schedule drops the seconds, and `look` takes none.
+    for (const { job, occurrence } of UNNORMALIZED_RUNS.filter((run) => !("schedule" in run)))
+      expect(await cron().look(job, occurrence), job).toMatchObject({ state: "succeeded" });
+  });
+
+  it("history finds them", async () => {
+    for (const { job } of UNNORMALIZED_RUNS)
+      expect(await cron().history(job), job).toMatchObject([{ state: "succeeded" }]);
+  });
+});
+
+forEachFixture("overdueJobs", "overdue jobs", (f) => {
+  async function readStatus(name: string) {
+    return (await createCron({ store: f.store }).status()).jobs.find(({ job }) => job === name);
+  }
+
+  it("a late success covers only its own scheduled time", async () => {
+    expect(await readStatus("backfilled")).toMatchObject({ overdueSince: new Date(atHour(2)) });
+  });
+
+  it("a success still counts after many failures have followed it", async () => {
+    expect(await readStatus("failing")).toMatchObject({ overdueSince: new Date(atHour(1)) });
+  });
+});
+
+forEachFixture("platformJobs", "platform deliveries", (f) => {
+  it("withQStash runs only a new message", async () => {
+    const work = vi.fn();
+    const route = withQStash("message", work, { store: f.store, env: KEYS, overlap: "skip" });
+    expect((await route(await signedRequest("msg_1"))).status).toBe(200);
+    expect(work).not.toHaveBeenCalled();
+    await route(await signedRequest("msg_2"));
+    expect(work).toHaveBeenCalledOnce();
+  });
+
+  it.each(Object.entries(LAMBDA_EVENTS))(
+    "withEventBridge doesn't repeat a %s invocation",
+    async (job, event) => {
+      using _warnings = vi.spyOn(console, "warn").mockImplementation(() => {});
+      const handler = withEventBridge(job, async (_: object) => "again", { store: f.store });
+      expect(await handler(event, lambdaContext())).toBe("done");
+    },
+  );
+});
