@@ -6,6 +6,7 @@ import { fixtureUrl, type Recording } from "../fixture-file.ts";
 import { type FormatCommit, isAtOrAfter } from "../formats.ts";
 import { type Build, importCommit } from "./import-commit.ts";
 import { readKeys } from "./read-keys.ts";
+import { recordDurableObject } from "./record-durable-object.ts";
 import { advance, type Scenario } from "./scenario.ts";
 import { SCENARIOS } from "./scenarios/index.ts";
 
@@ -31,6 +32,7 @@ it.each(commits)("records %s", async (commit) => {
     sections.push(formatRecording(name, recording));
   }
   writeFileSync(fixtureUrl(commit), `{\n${sections.join(",\n")}\n}\n`);
+  if (isAtOrAfter(commit, "ad821b55")) await recordDurableObject(commit, build, FIRST_SEED);
 });
 
 async function record(build: Build, scenario: Scenario): Promise<Recording> {
