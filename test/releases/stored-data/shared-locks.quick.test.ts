@@ -72,7 +72,8 @@ forEachFixture("stolenByOldestBuild", "a read lock that b1fa972 stole and releas
 });
 
 forEachFixture("delayedByOldestBuild", "a semaphore whose lock-delay b1fa972 started", (f) => {
-  it("grants nothing until the delay ends", async () => {
+  it("keeps its other holder, and grants nothing until the delay ends", async () => {
+    expect(await f.locks.adopt(f.expected.lease).extend()).toBeGreaterThan(0);
     const pool = f.locks.semaphore("pool", { permits: 2 });
     expect(await pool.tryAcquire()).toBeNull();
     skipTime(MINUTE_MS);

@@ -49,10 +49,12 @@ export const SHARED_LOCK_SCENARIOS = {
     async record(session) {
       const oldestPool = oldestLocks(session).semaphore("pool", { permits: 2 });
       await oldestPool.acquire({ ttlMs: 1000, renew: false, lockDelayMs: MINUTE_MS });
-      await (await session.locks.semaphore("pool", { permits: 2 }).acquire(HELD)).release();
+      // This lease ends before the delay does, so the delay raises the padded field.
+      const lease = await session.locks.semaphore("pool", { permits: 2 }).acquire({ ...HELD, ttlMs: 30_000 });
       await advance(2000);
       // This call finds the expired lease, and starts its lock-delay.
       await oldestPool.tryAcquire();
+      return { lease: serialize(lease) };
     },
   },
 } satisfies Scenarios;
