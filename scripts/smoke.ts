@@ -64,7 +64,7 @@ const CHECKS: Record<string, (context: CheckContext) => Promise<void>> = {
     const { json, text } = await context.get(`/v1/locks/${encodeURIComponent(context.name)}`);
     expectThat(json.held === true, "the lock is not shown as held");
     expectThat(
-      !text.includes(currentLease(context).toJSON().owner),
+      !text.includes(currentLease(context).handOver().owner),
       "the response contains the owner's secret",
     );
   },

@@ -3,12 +3,12 @@ import type { HistoryBody } from "../../packages/service/protocol/index.ts";
 import { KEY, startService } from "./start-lock-service.ts";
 
 test.each(["close", "releaseAll"] as const)(
-  "%s() doesn't release a lease that was handed over with toJSON()",
+  "%s() doesn't release a lease that was handed over with handOver()",
   async (end) => {
     await using service = await startService();
     const { client } = service.client();
     const [sent, kept] = [await client.acquire(service.name()), await client.acquire(service.name())];
-    const adopted = service.client().client.adopt(sent.toJSON());
+    const adopted = service.client().client.adopt(sent.handOver());
     await client[end]();
     expect((await service.directLocks.inspect(kept.name)).held).toBe(false);
     expect(await adopted.extend()).toBeGreaterThan(0);
@@ -19,7 +19,7 @@ test("close() releases a lease that the client has adopted", async () => {
   await using service = await startService();
   const lease = await service.directLocks.acquire(service.name());
   const { client } = service.client();
-  client.adopt(lease.toJSON());
+  client.adopt(lease.handOver());
   await client.close();
   expect((await service.directLocks.inspect(lease.name)).held).toBe(false);
 });
@@ -28,7 +28,7 @@ test("an adopted lease gets its current mode from the service when it's extended
   await using service = await startService();
   const lock = service.directLocks.readWrite(service.name());
   const lease = await lock.write.acquire();
-  const adopted = service.client().client.adopt(lease.toJSON());
+  const adopted = service.client().client.adopt(lease.handOver());
   await lock.downgrade(lease);
   await adopted.extend();
   expect([adopted.mode, adopted.fence]).toEqual(["shared", lease.fence]);
@@ -41,7 +41,7 @@ test("close() doesn't release a lease that another client adopted and downgraded
   const sent = await client.readWrite(name).write.acquire();
   const adopted = await service.directLocks
     .readWrite(name)
-    .downgrade(service.directLocks.adopt(sent.toJSON()));
+    .downgrade(service.directLocks.adopt(sent.handOver()));
   await sent.extend();
   await client.close();
   expect(await service.directLocks.readWrite(name).write.tryAcquire()).toBeNull();
@@ -53,7 +53,7 @@ test("the history records a downgrade once, and no extra conversions for extendi
   const name = service.name();
   const { client } = service.client();
   const lease = await client.readWrite(name).write.acquire();
-  const adopted = service.client().client.adopt(lease.toJSON());
+  const adopted = service.client().client.adopt(lease.handOver());
   await adopted.extend();
   await client.readWrite(name).downgrade(lease);
   await adopted.extend();

@@ -84,7 +84,7 @@ it("a closed client doesn't fetch a new token when extending a handed-over lease
     isSignedOut ? new Response(null, { status: 401 }) : fetch(url, init);
   const { client } = service.client({ getToken, fetch: refusing, retry: { retries: 0 } });
   const lease = await client.acquire(service.name());
-  lease.toJSON();
+  lease.handOver();
   await client.close();
   isSignedOut = true;
   await expect(lease.extend()).rejects.toThrow();
@@ -110,7 +110,7 @@ it("close() doesn't fetch the next user's token when its release gets a 401", as
 
 it("close() releases a lease even if the client has no token yet", async () => {
   const name = service.name();
-  const handedOver = (await clientOf("ann").acquire(name)).toJSON();
+  const handedOver = (await clientOf("ann").acquire(name)).handOver();
   const ann = clientOf("ann");
   ann.adopt(handedOver);
   await ann.close();

@@ -46,7 +46,7 @@ test("the convert route returns 409 kind-mismatch for a semaphore lease", async 
     .client()
     .client.semaphore(service.name(), { permits: 3 })
     .acquire({ weight: 3 });
-  const { name, owner, attemptId, fence } = lease.toJSON();
+  const { name, owner, attemptId, fence } = lease.handOver();
   const answer = await post(service, `/v1/locks/${name}/convert`, {
     owner,
     attemptId,

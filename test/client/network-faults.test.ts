@@ -221,7 +221,7 @@ describe("the lock service client under network and service failures", () => {
     const { client } = service.client();
     const lease = await client.acquireAll([name, `${name}-2`], { ttlMs: 60_000 });
     const theirs = await service.client().client.acquire(other, { ttlMs: 60_000 });
-    client.adopt(theirs.toJSON());
+    client.adopt(theirs.handOver());
     await client.releaseAll();
     expect(lease.signal.aborted).toBe(true);
     for (const one of [name, `${name}-2`, other])

@@ -166,13 +166,13 @@ onEveryEngine("close() while a callback is running", (f) => {
     },
   );
 
-  describe("if the callback has serialized its lease to JSON", () => {
-    const logging = (work: Work) => (lease: Lease) => {
-      JSON.stringify({ lease });
+  describe("if the callback has handed its lease over", () => {
+    const handingOver = (work: Work) => (lease: Lease) => {
+      lease.handOver();
       return work(lease.signal).then(() => "rotated");
     };
-    const update: Call = (locks, name, work) => locks.update(name, (_, lease) => logging(work)(lease));
-    const request: Call = (locks, name, work) => locks.request(name, logging(work));
+    const update: Call = (locks, name, work) => locks.update(name, (_, lease) => handingOver(work)(lease));
+    const request: Call = (locks, name, work) => locks.request(name, handingOver(work));
 
     it.each([
       { kind: "update", call: update, isAborted: false, value: "rotated" },

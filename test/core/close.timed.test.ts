@@ -72,7 +72,7 @@ onEveryEngine("locks.close()", (f) => {
   });
 
   it("makes a later adopt() with renew: true throw", async () => {
-    const json = (await f.client().locks.acquire(f.name())).toJSON();
+    const json = (await f.client().locks.acquire(f.name())).handOver();
     const { locks } = f.client();
     await locks.close();
     expect(() => locks.adopt(json, { renew: true })).toThrow(/closed/);
@@ -80,7 +80,7 @@ onEveryEngine("locks.close()", (f) => {
 
   it("still allows adopting, extending, and releasing a lease afterward", async () => {
     const name = f.name();
-    const json = (await f.client().locks.acquire(name)).toJSON();
+    const json = (await f.client().locks.acquire(name)).handOver();
     const { locks } = f.client();
     await locks.close();
     const lease = locks.adopt(json);

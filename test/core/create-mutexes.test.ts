@@ -43,7 +43,7 @@ onEveryEngine("createMutexes", (f) => {
 
   it("creates leases that createLocks can adopt", async () => {
     const lease = await mutexes().acquire(f.name());
-    const adopted = f.client().locks.adopt(JSON.parse(JSON.stringify(lease)));
+    const adopted = f.client().locks.adopt(JSON.parse(JSON.stringify(lease.handOver())));
     expect(await adopted.extend()).toBeGreaterThan(0);
     expect(await adopted.release()).toBe("released");
     expect(await lease.release()).toBe("released");

@@ -19,7 +19,15 @@ onEveryEngine("the locks guide's background job", (f) => {
       await sleep(70_000);
       holderFences.push(...(await locks.inspect(lease.name)).holders.map(({ fence }) => fence));
     });
-    return { worker, otherWorker, locks, lease, message: JSON.stringify(lease), work, holderFences };
+    return {
+      worker,
+      otherWorker,
+      locks,
+      lease,
+      message: JSON.stringify(lease.handOver()),
+      work,
+      holderFences,
+    };
   }
 
   it.each([0, 59_000, 61_000, 86_400_000])(

@@ -60,9 +60,9 @@ onEveryEngine("P1 mutual exclusion", (fixture) => {
   it("P1 only the owner can extend or release a lease", async () => {
     const name = fixture.name();
     const lease = await fixture.client().locks.acquire(name, { ttlMs: TTL_MS });
-    const stranger = fixture.client().locks.adopt({ ...lease.toJSON(), owner: "somebody-else" });
+    const stranger = fixture.client().locks.adopt({ ...lease.handOver(), owner: "somebody-else" });
     await expect(stranger.extend()).rejects.toBeInstanceOf(LockLostError);
-    const another = fixture.client().locks.adopt({ ...lease.toJSON(), owner: "somebody-else" });
+    const another = fixture.client().locks.adopt({ ...lease.handOver(), owner: "somebody-else" });
     expect(await another.release()).toBe("lost");
     expect(await readState(fixture, name)).toMatchObject({ held: true, lastFence: lease.fence });
     expect(await lease.release()).toBe("released");

@@ -83,9 +83,9 @@ const paths: Record<string, (scene: Scene) => Promise<unknown>> = {
     await hear(() => restStore({ url: `http://u:${TOKEN}@127.0.0.1`, token: TOKEN }));
     await hear(() => restStore({ url: `http://127.0.0.1/?_token=${TOKEN}`, token: TOKEN }));
     const lease = (await hear(locks.acquire(name, held))) as Lease;
-    await hear(() => locks.adopt({ ...lease.toJSON(), owner: `${lease.owner} ` }));
-    await hear(() => locks.adopt({ ...lease.toJSON(), mode: "?" }));
-    await hear(() => locks.adopt(lease.toJSON()));
+    await hear(() => locks.adopt({ ...lease.handOver(), owner: `${lease.owner} ` }));
+    await hear(() => locks.adopt({ ...lease.handOver(), mode: "?" }));
+    await hear(() => locks.adopt(lease.handOver()));
   },
 };
 

@@ -39,11 +39,11 @@ onEveryEngine("P12 leases", (f) => {
     const lease = await f.client().locks.acquireAll(names, { metadata: { job: [1] } });
     const { locks, network } = f.client();
     // A newer version may add fields.
-    const adopted = locks.adopt({ ...JSON.parse(JSON.stringify(lease)), region: "eu" });
+    const adopted = locks.adopt({ ...JSON.parse(JSON.stringify(lease.handOver())), region: "eu" });
     expect(network.requests).toEqual([]);
     expect(adopted.remainingMs()).toBe(0);
     expect(adopted).toMatchObject({ names: lease.names, fence: lease.fence, metadata: { job: [1] } });
-    expect(adopted.toJSON()).toMatchObject({ ...lease.toJSON(), expiresAt: expect.any(Number) });
+    expect(adopted.handOver()).toMatchObject({ ...lease.handOver(), expiresAt: expect.any(Number) });
     expect(await adopted.extend()).toBeGreaterThan(0);
     expect(await adopted.release()).toBe("released");
     // All the locks are free again.

@@ -135,7 +135,7 @@ onEveryEngine("close()", (f) => {
         ];
         const ended = locks.request(f.name(), async (lease) => {
           const work = () => {
-            handedOver.resolve(lease.toJSON());
+            handedOver.resolve(lease.handOver());
             return finish.opened;
           };
           return run(f.name(), work, lease.signal).catch(() => {});

@@ -132,7 +132,7 @@ describe("P12 argument validation", () => {
           expect(lease.remainingMs()).toBe(0);
           expect(Number.isSafeInteger(lease.fence)).toBe(true);
           expect(Number.isFinite(lease.expiresAt)).toBe(true);
-          expect(client.locks.adopt(JSON.parse(JSON.stringify(lease))).names).toEqual(lease.names);
+          expect(client.locks.adopt(JSON.parse(JSON.stringify(lease.handOver()))).names).toEqual(lease.names);
           await lease.release();
         };
         expect(await callResult(client, call)).toBe(fields[field]?.(value) ? "sent" : "refused");

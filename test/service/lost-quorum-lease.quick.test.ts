@@ -66,7 +66,7 @@ describe.each(Object.entries(ROUTES))("a lease that loses its majority on %s", (
     "P1 keeps its last vote until it's released if only its %s knows of the loss",
     async (role) => {
       const sender = await (await createHolder()).acquire("a");
-      const adopter = (await createHolder()).adopt(sender.toJSON());
+      const adopter = (await createHolder()).adopt(sender.handOver());
       await adopter.extend();
       const lease = { sender, adopter }[role];
       await loseMajority("a");
@@ -94,7 +94,7 @@ it("doesn't revive a lost lease when a late vote arrives", async () => {
     lateVotes.push(deliver);
     return dropRequest();
   };
-  const { owner, attemptId } = (await clientOf(service).acquire("a")).toJSON();
+  const { owner, attemptId } = (await clientOf(service).acquire("a")).handOver();
   await sleep(2000);
   service.link = healthyLink;
   await singleNode(1).forceRelease("a");

@@ -52,7 +52,7 @@ export class HoldRecorder {
     const now = sharedNow();
     // If the lease expired during the sleep, the hold ended at expiration.
     const to = lease.remainingMs() > 0 ? now : now - Math.max(0, Date.now() - lease.expiresAt);
-    const { fences } = lease.toJSON();
+    const { fences } = lease.handOver();
     for (const [i, name] of lease.names.entries())
       this.add({ name, capacity, weight, fence: fences?.[i] ?? lease.fence, from, to });
   }

@@ -143,7 +143,7 @@ export const SDK_CYCLES: Record<string, readonly [weight: number, cycle: SdkCycl
     async ({ locks, other, fresh }) => {
       // Use a long TTL, because the adopting client doesn't know how much has elapsed.
       const lease = await locks.acquire(fresh("handed"), { ttlMs: 10_000 });
-      const adopted = other.adopt(JSON.parse(JSON.stringify(lease)));
+      const adopted = other.adopt(JSON.parse(JSON.stringify(lease.handOver())));
       await adopted.extend();
       await adopted.release();
     },

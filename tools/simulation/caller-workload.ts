@@ -108,7 +108,7 @@ async function tryAcquire(lockRequest: LockRequest, options: AcquireOptions): Pr
 /** Holds a lease, then releases it, hands it over, or abandons it. */
 async function useLease(caller: Caller, holding: HoldContext, renew: AcquireOptions["renew"]): Promise<void> {
   const { behavior, library, random } = caller;
-  if (library.adopt && holding.held.toJSON && random.chance(behavior.handoverChance))
+  if (library.adopt && holding.held.handOver && random.chance(behavior.handoverChance))
     return handOver(caller, holding, Boolean(renew));
   await holdLease(caller, holding);
   // Apps crash, return early, or forget to release. Never abandon a `renew: true` lease, which would last a day.

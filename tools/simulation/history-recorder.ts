@@ -44,8 +44,8 @@ export function createRecorder(nowMs: () => number, onEvent?: (event: HistoryEve
     /** Fencing tokens in request order. Empty if the lock has none. */
     const fencesOf = (op: Operation, lease: HeldLease) => {
       const requestedNames = namesByOperation.get(op) ?? [];
-      // Call `toJSON()` only for multiple locks, because `close()` doesn't release serialized leases.
-      const json = requestedNames.length > 1 ? lease.toJSON?.() : undefined;
+      // Call `handOver()` only for multiple locks, because `close()` doesn't release such leases.
+      const json = requestedNames.length > 1 ? lease.handOver?.() : undefined;
       const { names = requestedNames, fences = [lease.fence] } = json ?? {};
       return Number.isNaN(lease.fence)
         ? []

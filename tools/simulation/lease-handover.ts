@@ -15,7 +15,7 @@ const MAX_DELIVERY_MS = 1000;
 export async function handOver(sender: Caller, holding: HoldContext, renews: boolean): Promise<void> {
   const { random, record } = sender;
   const { op, held } = holding;
-  const json: LeaseJSON = JSON.parse(JSON.stringify(held));
+  const json: LeaseJSON = JSON.parse(JSON.stringify(held.handOver?.()));
   // A conversion that got no response could still change the lease without the adopter knowing.
   if (!(await convert(sender, holding)) || held.signal.aborted) return release(sender, holding);
 

@@ -12,7 +12,7 @@ import type { CallerBehavior } from "./scenarios.ts";
 
 /** A lease, or an object based on one. */
 export type HeldLease = Pick<Lease, "name" | "fence" | "signal" | "remainingMs" | "release"> &
-  Partial<Pick<Lease, "extend" | "mode" | "names" | "toJSON">>;
+  Partial<Pick<Lease, "extend" | "mode" | "names" | "handOver">>;
 
 export type AcquireMethod = "acquire" | "tryAcquire" | "request";
 

@@ -6,7 +6,7 @@ import type { Locks } from "../core/index.ts";
  */
 export interface Client extends Locks, AsyncDisposable {
   /**
-   * Marks this client's leases as lost (`taken`) and releases them, except those that were serialized to JSON.
+   * Marks this client's leases as lost (`taken`) and releases them, except those that were handed over.
    * Pending waits continue. Rejects with `unavailable` if the service doesn't respond; the leases then expire.
    */
   releaseAll(): Promise<void>;

@@ -32,8 +32,8 @@ onEveryEngine("P2 the fencing token of an acquireAll lease", (f) => {
 
   it("is the highest of its locks' tokens, if an adopted lease has a different token for each lock", async () => {
     const { locks } = f.client();
-    const json = (await locks.acquireAll([f.name(), f.name(), f.name()])).toJSON();
+    const json = (await locks.acquireAll([f.name(), f.name(), f.name()])).handOver();
     const adopted = locks.adopt({ ...json, fences: [json.fence - 1, json.fence, json.fence - 2] });
-    expect([adopted.fence, adopted.toJSON().fence]).toEqual([json.fence, json.fence]);
+    expect([adopted.fence, adopted.handOver().fence]).toEqual([json.fence, json.fence]);
   });
 });

@@ -106,7 +106,7 @@ onEveryEngine("reentrant locking with the within option", (fixture) => {
     const semaphore = locks.semaphore(`${name}-s`, { permits: 3 });
     const outer = await semaphore.acquire({ weight: 2 });
     await semaphore.acquire({ within: outer, weight: 2 });
-    const adopted = locks.adopt(JSON.parse(JSON.stringify(outer)));
+    const adopted = locks.adopt(JSON.parse(JSON.stringify(outer.handOver())));
     await semaphore.acquire({ within: adopted, weight: 2 });
     await expect(semaphore.acquire({ within: outer, weight: 3 })).rejects.toMatchObject({
       code: "invalid-argument",

@@ -4,7 +4,7 @@ import type { Lease } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { readState } from "../waiting/waiter-and-queue-helpers.ts";
 
-const send = (lease: Lease): unknown => JSON.parse(JSON.stringify(lease));
+const send = (lease: Lease): unknown => JSON.parse(JSON.stringify(lease.handOver()));
 
 onEveryEngine("a lease that is handed to another process", (fixture) => {
   const isHeld = async (name: string) => (await readState(fixture, name)).held;

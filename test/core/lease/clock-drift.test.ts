@@ -58,12 +58,12 @@ const LEASE_SOURCES: Record<string, GetLease> = {
   async "adopt() and a short extension"(locks, name, otherClient) {
     const lease = await otherClient.acquire(name, { ttlMs });
     await sleep(2000);
-    return extended(locks.adopt(lease.toJSON()), 1000);
+    return extended(locks.adopt(lease.handOver()), 1000);
   },
   async "another of its locks was extended further"(locks, name, otherClient) {
     const lease = await locks.acquireAll([`a-${name}`, name], { ttlMs });
     await otherClient
-      .adopt({ ...lease.toJSON(), names: [`a-${name}`], fences: [lease.fence] })
+      .adopt({ ...lease.handOver(), names: [`a-${name}`], fences: [lease.fence] })
       .extend(2 * ttlMs);
     return extended(lease, ttlMs);
   },

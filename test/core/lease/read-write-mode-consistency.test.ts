@@ -12,7 +12,7 @@ onEveryEngine("P1 lease objects stay consistent with the lock's read/write mode"
     it("becomes a read lease on extend() if the original was downgraded", async () => {
       const lock = lockOf(fixture.name());
       const lease = await lock.write.acquire();
-      const adopted = fixture.client().locks.adopt(lease.toJSON());
+      const adopted = fixture.client().locks.adopt(lease.handOver());
       await lock.downgrade(lease);
       await adopted.extend();
       expect([adopted.mode, adopted.fence]).toEqual(["shared", lease.fence]);
@@ -21,7 +21,7 @@ onEveryEngine("P1 lease objects stay consistent with the lock's read/write mode"
     it("becomes a write lease on extend() if the original was upgraded, and can be downgraded", async () => {
       const name = fixture.name();
       const lease = await lockOf(name).read.acquire();
-      const adopted = fixture.client().locks.adopt(lease.toJSON());
+      const adopted = fixture.client().locks.adopt(lease.handOver());
       await lockOf(name).upgrade(lease);
       await adopted.extend();
       expect([adopted.mode, adopted.fence]).toEqual(["exclusive", lease.fence]);
@@ -32,7 +32,7 @@ onEveryEngine("P1 lease objects stay consistent with the lock's read/write mode"
     it("covers a nested write only until the original is downgraded", async () => {
       const lock = lockOf(fixture.name());
       const lease = await lock.write.acquire();
-      const [json, { locks }] = [lease.toJSON(), fixture.client()];
+      const [json, { locks }] = [lease.handOver(), fixture.client()];
       const write = () => locks.readWrite(lease.name).write.acquire({ within: locks.adopt(json) });
       expect((await write()).mode).toBe("exclusive");
       await lock.downgrade(lease);
@@ -43,7 +43,7 @@ onEveryEngine("P1 lease objects stay consistent with the lock's read/write mode"
       const lock = lockOf(fixture.name());
       const lease = await lock.write.acquire();
       const { locks, network } = await fixture.warmClient();
-      const adopted = locks.adopt(lease.toJSON());
+      const adopted = locks.adopt(lease.handOver());
       await lock.downgrade(lease);
       const isConversion = (commands: readonly (readonly string[])[]) =>
         commands.flat().includes("exclusive");
@@ -54,7 +54,7 @@ onEveryEngine("P1 lease objects stay consistent with the lock's read/write mode"
 
     it("keeps the same mode and fencing token on the server if the mode never changed", async () => {
       const lease = await lockOf(fixture.name()).write.acquire();
-      await fixture.client().locks.adopt(lease.toJSON()).extend();
+      await fixture.client().locks.adopt(lease.handOver()).extend();
       expect((await readState(fixture, lease.name)).holders).toMatchObject([
         { mode: "exclusive", fence: lease.fence },
       ]);
@@ -66,7 +66,7 @@ onEveryEngine("P1 lease objects stay consistent with the lock's read/write mode"
     async (who) => {
       const name = fixture.name();
       const sender = await lockOf(name).write.acquire({ ttlMs: 3000, renew: true });
-      const adopter = fixture.client().locks.adopt(sender.toJSON(), { renew: true });
+      const adopter = fixture.client().locks.adopt(sender.handOver(), { renew: true });
       await adopter.extend();
       const [own, other] = who === "sender" ? [sender, adopter] : [adopter, sender];
       await lockOf(name).downgrade(other);
@@ -87,7 +87,7 @@ onEveryEngine("P1 lease objects stay consistent with the lock's read/write mode"
   it("a late reply to an extension's mode check doesn't undo a downgrade", async () => {
     const { locks, network } = fixture.client();
     const lock = locks.readWrite(fixture.name());
-    const lease = locks.adopt((await lock.write.acquire()).toJSON());
+    const lease = locks.adopt((await lock.write.acquire()).handOver());
     await lease.extend();
     network.fail({ action: "delay-reply", delayMs: 600 });
     const extending = lease.extend();
@@ -173,7 +173,7 @@ onEveryEngine("the within option", (fixture) => {
   it("rejects with lost and doesn't run the callback if the adopted lease was already released", async () => {
     const lease = await fixture.client().locks.acquire(fixture.name());
     const { locks } = fixture.client();
-    const adopted = locks.adopt(lease.toJSON());
+    const adopted = locks.adopt(lease.handOver());
     await lease.release();
     const work = vi.fn();
     await expect(locks.request(lease.name, { within: adopted }, work)).rejects.toMatchObject({
@@ -190,7 +190,7 @@ onEveryEngine("upgrade() and downgrade()", (fixture) => {
       for (const locks of [fixture.client().locks, createLocks({ store: memoryStore() })]) {
         const lease = await locks.acquire(fixture.name());
         // Only the store knows the lock kind, because JSON without a kind could also be an old read/write lease.
-        const adopted = locks.adopt(lease.toJSON());
+        const adopted = locks.adopt(lease.handOver());
         const converting = locks.readWrite(lease.name)[convert](adopted);
         await expect(converting).rejects.toMatchObject({ code: "kind-mismatch", lock: lease.name });
         expect(adopted.mode).toBe("exclusive");

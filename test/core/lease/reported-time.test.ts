@@ -13,7 +13,7 @@ onEveryEngine("the time that a lease reports", (f) => {
     await sleep(2000);
     for (const reported of [
       lease.expiresAt,
-      lease.toJSON().expiresAt,
+      lease.handOver().expiresAt,
       nested.expiresAt,
       Date.now() + nested.remainingMs(),
     ])
@@ -45,7 +45,7 @@ onEveryEngine("the time that a lease reports", (f) => {
   it("runs out with an abort event, even if an adopted lease has less time left than its JSON suggested", async () => {
     const lease = await f.client().locks.acquire(f.name(), { ttlMs: 5000 });
     await sleep(4700);
-    const adopted = f.client().locks.adopt(lease.toJSON());
+    const adopted = f.client().locks.adopt(lease.handOver());
     const onAbort = vi.fn();
     adopted.signal.addEventListener("abort", onAbort);
     await adopted.extend(100);

@@ -8,6 +8,7 @@ import {
   createStoreForVersion,
   currentVersion,
   release,
+  sendLease,
 } from "../../support/mixed-versions.ts";
 
 const claim = { attempt: "attempt-of-mine", owner: "owner-of-mine" };
@@ -29,7 +30,7 @@ onEveryEngine("a late cancel alongside the release", (f) => {
     await sleep(100);
     await commands.takeBack([mutex(name)], claim, terms, {});
     expect(await oldLocks.tryAcquire(name)).toBeNull();
-    expect(await oldLocks.adopt(lease.toJSON()).release()).toBe("released");
+    expect(await oldLocks.adopt(sendLease(lease)).release()).toBe("released");
     expect(await oldLocks.tryAcquire(name)).not.toBeNull();
   });
 

@@ -92,7 +92,7 @@ export function mutexContract({ locks, name, store, timeScale = 1 }: ContractCli
     const lease = await ourClient.acquire(lock, { attemptId });
     const retriedLease = await otherClient.acquire(lock, { attemptId });
     expect([retriedLease.owner, retriedLease.fence]).toEqual([lease.owner, lease.fence]);
-    const adoptedLease = otherClient.adopt(JSON.parse(JSON.stringify(lease)));
+    const adoptedLease = otherClient.adopt(JSON.parse(JSON.stringify(lease.handOver())));
     expect(await adoptedLease.extend()).toBeGreaterThan(0);
     expect(await adoptedLease.release()).toBe("released");
     await expect(ourClient.acquire(lock, { attemptId })).rejects.toMatchObject({ code: "attempt-ended" });

@@ -15,7 +15,7 @@ const LONG_TTL_MS = 120_000;
 export async function checkWrongOwner({ locks, name }: ContractClients, kind = "mutex"): Promise<void> {
   const acquire = acquireByKind[kind] as AcquireFunction;
   const lease = await acquire(await locks(), name());
-  await expectNoEffect(await locks(), { ...lease.toJSON(), owner: "somebody-else" }, lease);
+  await expectNoEffect(await locks(), { ...lease.handOver(), owner: "somebody-else" }, lease);
 }
 
 export async function checkStaleHolder({ locks, name }: ContractClients, kind = "mutex"): Promise<void> {
@@ -24,7 +24,7 @@ export async function checkStaleHolder({ locks, name }: ContractClients, kind = 
   const lock = name();
   const staleLease = await acquire(ourClient, lock);
   for (const lockName of staleLease.names) await otherClient.forceRelease(lockName);
-  await expectNoEffect(ourClient, staleLease.toJSON(), await acquire(otherClient, lock));
+  await expectNoEffect(ourClient, staleLease.handOver(), await acquire(otherClient, lock));
 }
 
 export async function checkExpiredHolder({ locks, name, timeScale = 1 }: ContractClients): Promise<void> {
@@ -32,7 +32,7 @@ export async function checkExpiredHolder({ locks, name, timeScale = 1 }: Contrac
   const expiringLease = await ourClient.acquire(name(), { ttlMs: 800 * timeScale });
   const successor = await otherClient.acquire(expiringLease.name);
   // An adopted lease's TTL limits how long its requests can take.
-  await expectNoEffect(ourClient, { ...expiringLease.toJSON(), ttlMs: 30_000 }, successor);
+  await expectNoEffect(ourClient, { ...expiringLease.handOver(), ttlMs: 30_000 }, successor);
 }
 
 async function expectNoEffect(client: Locks, invalidLease: LeaseJSON, holder: Lease): Promise<void> {

@@ -40,7 +40,10 @@ function parseLeaseJSON(serializedLease: unknown): LeaseInfo {
   const version: unknown = (serializedLease as Partial<LeaseJSON> | null | undefined)?.version;
   if (typeof version === "number" && version > 1)
     throw invalid("adopt: this lease's JSON is from a newer version of Holdfast; upgrade this client.");
-  if (version !== 1) throw invalid("adopt() needs the object from lease.toJSON(); parse JSON text first.");
+  if (version !== 1)
+    throw invalid(
+      "adopt() needs the object from lease.handOver(), not the lease or its JSON.stringify(). Parse JSON text first.",
+    );
   const { mode, owner, attemptId, metadata, acquiredAt, expiresAt, ttlMs } = leaseJson;
   const { names = [leaseJson.name], fences = [leaseJson.fence], weight = 1 } = leaseJson;
   const kind: LockKind = leaseJson.kind ?? "mutex";

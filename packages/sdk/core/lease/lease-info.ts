@@ -1,6 +1,6 @@
 import type { Claim, LockKind, Target } from "../commands/acquire-attempt-fields.ts";
 import type { Json, LeaseMode } from "../types.ts";
-import type { LeaseJSON } from "./lease.ts";
+import type { Lease, LeaseJSON } from "./lease.ts";
 
 /** What was granted: the part of a lease that doesn't depend on elapsed time. */
 export interface LeaseInfo {
@@ -41,6 +41,11 @@ export function toLeaseJSON(leaseInfo: LeaseInfo, expiresAt: number): LeaseJSON 
     expiresAt,
     ttlMs,
   };
+}
+
+/** What a log shows of a lease. It has no `version`, so `adopt` rejects it. */
+export function describeLease({ name, names, mode, fence, metadata, acquiredAt, expiresAt }: Lease): object {
+  return { name, ...(names.length > 1 && { names }), mode, fence, metadata, acquiredAt, expiresAt };
 }
 
 /** A lease with at least this fraction of its TTL left is treated as full-length. */

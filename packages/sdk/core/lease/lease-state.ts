@@ -39,7 +39,7 @@ export function findLeaseAbortedByClose(signal: AbortSignal): LeaseState | undef
  * requests: `extend.ts`, `upgrade-and-downgrade.ts`, and `release.ts` send them and record the responses here.
  */
 export class LeaseState {
-  /** Set once the lease is serialized to JSON. Another process may then rely on it. Unrelated to `handover.lua`. */
+  /** Set by `lease.handOver()`. Another process may then rely on it. Unrelated to `handover.lua`. */
   isHandedOver = false;
   /**
    * False for an adopted read/write lease until the store responds, because it may have been converted since

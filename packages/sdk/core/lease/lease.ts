@@ -1,8 +1,8 @@
 import type { Json, LeaseMode, ReleaseOutcome } from "../types.ts";
 
 /**
- * A serialized lease to pass to `locks.adopt` in another process. Keep it secret: it contains the owner token, which is
- * enough to extend or release the lease.
+ * What `lease.handOver()` returns, to pass to `locks.adopt` in another process. Keep it secret: it contains the owner
+ * token, which is enough to extend or release the lease.
  */
 export interface LeaseJSON {
   readonly version: 1;
@@ -29,7 +29,7 @@ export interface LeaseJSON {
  *
  * A lease ends when you call `release()` or when it's lost. If it's lost, `signal` aborts with a `LockLostError` by the
  * time the lease expires, even if the store is unreachable. If a stale write would be harmful, send `fence` with each
- * write and have the resource reject lower tokens.
+ * write and have the resource reject lower tokens. Logging a lease doesn't reveal its owner token.
  */
 export interface Lease extends AsyncDisposable {
   /** The lock name, or the first one if there are multiple. */
@@ -71,8 +71,10 @@ export interface Lease extends AsyncDisposable {
    */
   release(): Promise<ReleaseOutcome>;
   /**
-   * Serializes the lease for `locks.adopt` in another process. Because that process may now rely on the lease, this
+   * Returns the JSON that `locks.adopt` takes in another process. Because that process may now rely on the lease, this
    * client's `close()` no longer releases it. `release()` still does.
+   *
+   * This client stops renewing the lease, unless you passed `renew` or a callback is running under it.
    */
-  toJSON(): LeaseJSON;
+  handOver(): LeaseJSON;
 }

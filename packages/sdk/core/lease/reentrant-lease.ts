@@ -3,11 +3,11 @@ import type { Target } from "../commands/acquire-attempt-fields.ts";
 import { makeDisposable } from "../disposable.ts";
 import { invalid } from "../errors.ts";
 import { retryOptionsWithin } from "../store/retry.ts";
-import type { ReleaseOutcome } from "../types.ts";
+import type { Json, LeaseMode, ReleaseOutcome } from "../types.ts";
 import { combineExtendReplies, extendLocks } from "./extend.ts";
 import { type HeldLease, isHeldLease } from "./held-lease.ts";
-import type { Lease } from "./lease.ts";
-import { coversLockTarget } from "./lease-info.ts";
+import type { Lease, LeaseJSON } from "./lease.ts";
+import { coversLockTarget, describeLease } from "./lease-info.ts";
 import type { LeaseManager } from "./manager.ts";
 
 /** Links a nested lease to the outermost lease, which exists on the server. Shared across copies of this module. */
@@ -34,7 +34,7 @@ export async function createNestedLease(
   if (lease.keeper.commands !== manager.commands) await checkSameLock(manager, lease, lockTarget.name);
   checkLeaseCoversLock(lease, lockTarget);
   signal?.throwIfAborted();
-  return createNestedView(lease, lockTarget);
+  return new NestedLease(lease, lockTarget);
 }
 
 /** @throws HoldfastError `invalid-argument` if `candidateLease` isn't a Holdfast lease. */
@@ -76,40 +76,77 @@ async function checkSameLock(
     );
 }
 
-function createNestedView(lease: HeldLease, { name, mode }: Target): Lease {
-  let releasePromise: Promise<ReleaseOutcome> | undefined;
-  const nestedLease: Omit<Lease, typeof Symbol.asyncDispose> = {
-    name,
-    names: [name],
-    owner: lease.owner,
-    metadata: lease.metadata,
-    acquiredAt: lease.acquiredAt,
-    /** Downgrading the outermost lease also downgrades a nested write lease. */
-    get mode() {
-      return mode === "shared" ? mode : lease.mode;
-    },
-    get fence() {
-      return lease.fence;
-    },
-    get expiresAt() {
-      return lease.expiresAt;
-    },
-    get signal() {
-      return lease.signal;
-    },
-    remainingMs: () => (releasePromise ? 0 : lease.remainingMs()),
-    async extend(ttlMs) {
-      if (releasePromise) throw invalid(`this nested lease on ${JSON.stringify(name)} was released.`);
-      return lease.extend(ttlMs);
-    },
-    async release() {
-      releasePromise ??= Promise.resolve(currentReleaseOutcome(lease));
-      return releasePromise;
-    },
-    toJSON: () => lease.toJSON(),
-  };
-  Object.defineProperty(nestedLease, OUTERMOST_LEASE, { value: lease });
-  return makeDisposable(nestedLease, async () => void (await nestedLease.release()));
+/** A class, so that logs show neither the owner token nor the outermost lease. */
+class NestedLease implements Lease {
+  readonly #lease: HeldLease;
+  readonly #target: Target;
+  #releaseOutcome: ReleaseOutcome | undefined;
+  declare readonly [Symbol.asyncDispose]: () => Promise<void>;
+
+  constructor(lease: HeldLease, target: Target) {
+    this.#lease = lease;
+    this.#target = target;
+    makeDisposable(NestedLease.prototype, NestedLease.prototype.dispose);
+  }
+
+  get [OUTERMOST_LEASE](): HeldLease {
+    return this.#lease;
+  }
+  get name(): string {
+    return this.#target.name;
+  }
+  get names(): readonly string[] {
+    return [this.name];
+  }
+  /** Downgrading the outermost lease also downgrades a nested write lease. */
+  get mode(): LeaseMode {
+    return this.#target.mode === "shared" ? "shared" : this.#lease.mode;
+  }
+  get owner(): string {
+    return this.#lease.owner;
+  }
+  get fence(): number {
+    return this.#lease.fence;
+  }
+  get metadata(): Json | undefined {
+    return this.#lease.metadata;
+  }
+  get acquiredAt(): number {
+    return this.#lease.acquiredAt;
+  }
+  get expiresAt(): number {
+    return this.#lease.expiresAt;
+  }
+  get signal(): AbortSignal {
+    return this.#lease.signal;
+  }
+
+  remainingMs(): number {
+    return this.#releaseOutcome ? 0 : this.#lease.remainingMs();
+  }
+
+  async extend(ttlMs?: number): Promise<number> {
+    if (this.#releaseOutcome)
+      throw invalid(`this nested lease on ${JSON.stringify(this.name)} was released.`);
+    return this.#lease.extend(ttlMs);
+  }
+
+  async release(): Promise<ReleaseOutcome> {
+    this.#releaseOutcome ??= currentReleaseOutcome(this.#lease);
+    return this.#releaseOutcome;
+  }
+
+  async dispose(): Promise<void> {
+    await this.release();
+  }
+
+  handOver(): LeaseJSON {
+    return this.#lease.handOver();
+  }
+
+  toJSON(): object {
+    return describeLease(this);
+  }
 }
 
 function currentReleaseOutcome({ leaseState: { loss } }: HeldLease): ReleaseOutcome {

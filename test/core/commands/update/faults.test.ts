@@ -85,7 +85,7 @@ onEveryEngine("update under faults", (fixture) => {
     it("rejects with lost and writes nothing if another client adopted and released the lease", async () => {
       const key = fixture.name();
       const handedOver = (await client()).locks.update(key, async (_, lease) => {
-        await fixture.client().locks.adopt(lease.toJSON()).release();
+        await fixture.client().locks.adopt(lease.handOver()).release();
         return "mine";
       });
       await expect(handedOver).rejects.toMatchObject({ code: "lost" });

@@ -1,4 +1,4 @@
-import type { LeaseJSON, Locks, Store } from "../../../../packages/sdk/core/index.ts";
+import type { Lease, LeaseJSON, Locks, Store } from "../../../../packages/sdk/core/index.ts";
 import type { FormatCommit } from "../formats.ts";
 import type { Build } from "./import-commit.ts";
 
@@ -32,6 +32,6 @@ export function advance(ms: number): Promise<void> {
 }
 
 /** Serializes a lease as an app did to hand it to another process. */
-export function serialize(lease: object): LeaseJSON {
-  return JSON.parse(JSON.stringify(lease));
+export function serialize(lease: Partial<Pick<Lease, "handOver">>): LeaseJSON {
+  return JSON.parse(JSON.stringify(lease.handOver?.() ?? lease));
 }
