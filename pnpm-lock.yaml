@@ -33,6 +33,9 @@ catalogs:
     commander:
       specifier: 14.0.3
       version: 14.0.3
+    eventsource-parser:
+      specifier: 4.1.5
+      version: 4.1.5
     fast-check:
       specifier: 4.10.2
       version: 4.10.2
@@ -63,6 +66,9 @@ catalogs:
     pnpm:
       specifier: 12.21.0
       version: 12.21.0
+    pretty-ms:
+      specifier: 9.3.1
+      version: 9.3.1
     publint:
       specifier: 0.3.25
       version: 0.3.25
@@ -344,6 +350,9 @@ importers:
       '@bomb.sh/tab':
         specifier: 0.0.22
         version: 0.0.22(cac@7.1.0)(commander@14.0.3)
+      '@exodus/bytes':
+        specifier: 1.16.0
+        version: 1.16.0(@noble/hashes@2.5.1)
       '@holdfast/dev':
         specifier: workspace:*
         version: link:../dev
@@ -375,7 +384,7 @@ importers:
         specifier: 2.1.9
         version: 2.1.9
       pretty-ms:
-        specifier: 9.3.1
+        specifier: 'catalog:'
         version: 9.3.1
     devDependencies:
       '@types/node':
@@ -439,6 +448,9 @@ importers:
       croner:
         specifier: 11.0.1
         version: 11.0.1
+      eventsource-parser:
+        specifier: 'catalog:'
+        version: 4.1.5
       hono:
         specifier: 'catalog:'
         version: 4.13.19
@@ -480,8 +492,8 @@ importers:
         specifier: 'catalog:'
         version: 1.39.0
       eventsource-parser:
-        specifier: 4.1.3
-        version: 4.1.3
+        specifier: 'catalog:'
+        version: 4.1.5
       hono:
         specifier: 'catalog:'
         version: 4.13.19
@@ -491,6 +503,9 @@ importers:
       preact:
         specifier: 11.2.0
         version: 11.2.0
+      pretty-ms:
+        specifier: 'catalog:'
+        version: 9.3.1
       zod:
         specifier: 'catalog:'
         version: 4.6.7
@@ -1452,6 +1467,15 @@ packages:
     engines: {node: '>=18'}
     cpu: [x64]
     os: [win32]
+
+  '@exodus/bytes@1.16.0':
+    resolution: {integrity: sha512-IcpW84uEn3N7ETtNZMlxKhfl6Pec8rUNGOTBtWbK1FKhJxIFAptZyVrvVRVBimAJxJCgc3PxepxkdWWG4DVzfA==}
+    engines: {node: ^20.19.0 || ^22.12.0 || >=24.0.0}
+    peerDependencies:
+      '@noble/hashes': ^1.8.0 || ^2.0.0
+    peerDependenciesMeta:
+      '@noble/hashes':
+        optional: true
 
   '@fastify/ajv-compiler@4.0.7':
     resolution: {integrity: sha512-VP0yIfwlc1ohj733keYDqyHm1VWeP9VQxYomunhr90jkC4aNNibbkrRiaNgPgqj1ORxUenILR4qzA/ppYBNAtQ==}
@@ -3204,6 +3228,10 @@ packages:
 
   eventsource-parser@4.1.3:
     resolution: {integrity: sha512-jZVIVilXZfAx6H20ZKKEj5dabbpD9ETmMj3uHsjMmgBzBHB6tsHrmdWB4mAiy3amtN6MOoVkfXRQu4wf1n88Rw==}
+    engines: {node: '>=22.12'}
+
+  eventsource-parser@4.1.5:
+    resolution: {integrity: sha512-W8eS0vvOGqLnx/n2a5FSwmKeoktn5WXooTRAm4jH6pgEupDyWTR+ganTV4PeKVexNP5WSLyNDmDycvbyYUM4vg==}
     engines: {node: '>=22.12'}
 
   expect-type@1.4.0:
@@ -5343,6 +5371,10 @@ snapshots:
   '@esbuild/win32-x64@0.28.2':
     optional: true
 
+  '@exodus/bytes@1.16.0(@noble/hashes@2.5.1)':
+    optionalDependencies:
+      '@noble/hashes': 2.5.1
+
   '@fastify/ajv-compiler@4.0.7':
     dependencies:
       ajv: 8.20.0
@@ -6936,6 +6968,8 @@ snapshots:
   eventsource-parser@3.1.2: {}
 
   eventsource-parser@4.1.3: {}
+
+  eventsource-parser@4.1.5: {}
 
   expect-type@1.4.0: {}
 
