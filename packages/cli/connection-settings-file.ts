@@ -1,8 +1,9 @@
 import { closeSync, openSync, readSync } from "node:fs";
-import { findShortNamedCredentials } from "@holdfast/sdk/internal";
+import { legacyHookDecode as decodeByByteOrderMark } from "@exodus/bytes/encoding-lite.js";
 import { parse } from "dotenv";
 import { isDedicatedDatabaseVariable, isHoldfastVariable } from "./env-variable-names.ts";
 import { EXIT, Failure } from "./failures-and-exit-codes.ts";
+import { findGarbledLine } from "./garbled-lines.ts";
 
 const MAX_FILE_BYTES = 4_000_000;
 const NAME_REGEX_SOURCE = String.raw`[\p{L}\p{M}\p{N}_.-]+`;
@@ -21,9 +22,9 @@ const ASSIGNED_NAME_PATTERN = new RegExp(
  * Reads variables from a `--connection` file. Uses dotenv because Node's built-in parser drops the line after an
  * indented comment.
  *
- * @throws Failure if the file is unreadable or too large, or if it has a Holdfast setting that can't be parsed.
- * Skipping the setting wouldn't be safe. For example, without its namespace, the command would acquire a different lock
- * than other clients.
+ * @throws Failure if the file is unreadable or too large, mixes encodings, or has a Holdfast setting that can't be
+ * parsed. Skipping the setting wouldn't be safe. For example, without its namespace, the command would acquire a
+ * different lock than other clients.
  */
 export function readConnectionFile(file: string): Record<string, string> {
   let bytes: Uint8Array;
@@ -41,20 +42,23 @@ export function readConnectionFile(file: string): Record<string, string> {
       EXIT.config,
       `--connection: ${JSON.stringify(file)} exceeds the ${MAX_FILE_BYTES / 1_000_000} MB limit. Pass a file of NAME=value lines.`,
     );
-  const text = decodeText(bytes);
-  const variables = parseVariables(text);
-  if (bytes.includes(0) && hasMisdecodedSetting(bytes, variables))
-    throw new Failure(
-      EXIT.config,
-      `--connection: ${JSON.stringify(file)} mixes encodings, such as UTF-8 and UTF-16, which hides a setting. Recreate it as UTF-8.`,
+  const lines = decodeByByteOrderMark(bytes).split(/\r\n?|\n/);
+  const lineFailure = (i: number, problem: string) =>
+    new Failure(EXIT.config, `--connection: line ${i + 1} of ${JSON.stringify(file)} ${problem}`);
+  const garbledIndex = findGarbledLine(lines, bytes);
+  if (garbledIndex !== -1)
+    throw lineFailure(
+      garbledIndex,
+      "is unreadable. The file seems to mix encodings, such as UTF-8 and UTF-16, or to be UTF-16 without a byte order mark. Recreate it as UTF-8, and retype any garbled text.",
     );
-  for (const [i, line] of text.split("\n").entries()) {
+  const variables = parseVariables(lines.join("\n"));
+  for (const [i, line] of lines.entries()) {
     const name = findSettingName(line);
-    if (name !== undefined && !wasParsed(line, name, variables))
-      throw new Failure(
-        EXIT.config,
-        `--connection: line ${i + 1} of ${JSON.stringify(file)} is invalid. Write it as ${name}=… on its own line, and close all quotes.`,
-      );
+    if (name === undefined) continue;
+    if (!wasParsed(line, name, variables))
+      throw lineFailure(i, `is invalid. Write it as ${name}=… on its own line, and close all quotes.`);
+    if (parseVariables(line)[name]?.includes("\ufffd"))
+      throw lineFailure(i, `is unreadable. The value of ${name} is not valid UTF-8. Save the file as UTF-8.`);
   }
   return variables;
 }
@@ -98,22 +102,6 @@ function wasParsed(line: string, name: string, variables: Record<string, string>
   return lineValue !== undefined && !/^["'`]/.test(lineValue) && variables[name] !== undefined;
 }
 
-/** Whether text in a second encoding, such as a line appended by PowerShell 5's `>>`, would change one of our settings. */
-function hasMisdecodedSetting(bytes: Uint8Array, variables: Record<string, string>): boolean {
-  // Add a byte, because a UTF-16 decoder would discard an unpaired last one.
-  const text = decodeText(Buffer.concat([bytes, Buffer.from("\n")]));
-  // Misdecoded as UTF-8, ASCII text is interleaved with NULs. As UTF-16, each pair of bytes becomes one wide character.
-  const wideText = text.replace(/[\0-\xff]+/g, "\n");
-  const wideBytes = [Buffer.from(wideText, "utf16le"), Buffer.from(wideText, "utf16le").swap16()];
-  // Read to the end of the file, because a later line may override a hidden one.
-  const narrowText = text.match(/[^\n]?\0.*/s)?.[0].replace(/[\0\ufffd]/g, "") ?? "";
-  const hiddenText = `${narrowText}\n${wideBytes.join("\n").replace(/[^\t\n\r -~]/g, "")}`;
-  const intended = { ...variables, ...parseVariables(hiddenText) };
-  const shortNames = Object.values(findShortNamedCredentials(intended)?.names ?? {});
-  const names = [...hiddenText.split(/[\n\r]+/).map(findSettingName), ...shortNames];
-  return names.some((name) => name !== undefined && intended[name] !== (variables[name] ?? ""));
-}
-
 /** Checking the size first wouldn't work for a pipe or device, which doesn't have one. */
 function readAtMost(file: string, maxBytes: number): Uint8Array {
   const bytes = new Uint8Array(maxBytes);
@@ -128,19 +116,4 @@ function readAtMost(file: string, maxBytes: number): Uint8Array {
   } finally {
     closeSync(descriptor);
   }
-}
-
-/** Decodes UTF-8 or UTF-16, with an optional byte-order mark and any line endings. */
-function decodeText(bytes: Uint8Array): string {
-  // The decoder strips the byte-order mark. Invalid UTF-8 becomes U+FFFD, which validation rejects.
-  return new TextDecoder(detectEncoding(bytes)).decode(bytes).replaceAll(/\r\n?/g, "\n");
-}
-
-function detectEncoding(bytes: Uint8Array): string {
-  const [firstByte, secondByte] = bytes;
-  if (firstByte === 0xff && secondByte === 0xfe) return "utf-16le";
-  if (firstByte === 0xfe && secondByte === 0xff) return "utf-16be";
-  // Without a byte-order mark, detect UTF-16 by looking for a NUL byte. Every ASCII character in UTF-16 has one.
-  if (firstByte !== 0 && secondByte === 0) return "utf-16le";
-  return firstByte === 0 && secondByte !== 0 ? "utf-16be" : "utf-8";
 }

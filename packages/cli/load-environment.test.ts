@@ -90,7 +90,6 @@ describe("env file formats", () => {
     ["UTF-8 with a byte-order mark and CRLF, as written by Notepad", `\u{feff}${windows}`],
     ["UTF-16, as written by PowerShell 5", utf16(`\u{feff}${windows}`)],
     ["big-endian UTF-16", utf16(`\u{feff}${windows}`).swap16()],
-    ["UTF-16 without a byte-order mark", utf16(windows)],
     ["CR line endings", LINES.replaceAll("\n", "\r")],
     ["a Latin-1 comment", Buffer.from(`# für alle\n${LINES}`, "latin1")],
     ["shell syntax with export and quotes", `export ${URL}='${url}'\nexport ${TOKEN}="s3cret"  # keep it\n`],
@@ -100,55 +99,6 @@ describe("env file formats", () => {
   ])("reads the URL and token from a file that uses %s", async (_how, bytes) => {
     expect(await read(bytes)).toEqual([url, "s3cret"]);
   });
-});
-
-const ENCODERS = Object.entries<(text: string) => Buffer>({
-  "UTF-8": (text) => Buffer.from(text),
-  "UTF-16LE": utf16,
-  "UTF-16BE": (text) => utf16(text).swap16(),
-});
-
-describe.each(ENCODERS)("an env file in %s", (encoding, encode) => {
-  it("is read if it has non-Latin comments and trailing NULs", async () => {
-    const text = `${LINES}# 上海 doesn’t use HOLDFAST_NAMESPACE=old\nHOLDFAST_NAMESPACE=shop\n\0\0`;
-    expect(await read(encode(text), ["HOLDFAST_NAMESPACE"])).toEqual(["shop"]);
-  });
-
-  describe.each(ENCODERS.filter(([other]) => other !== encoding))("with %s appended", (_, encodeOther) => {
-    it.each([
-      [LINES, "HOLDFAST_NAMESPACE=shop\r\n"],
-      [LINES, "\u{feff}HOLDFAST_NAMESPACE=shop"],
-      [LINES, "# für alle\r\nexport HOLDFAST_NAMESPACE='shop'\r\n"],
-      [LINES, `${TOKEN}=rotated\n`],
-      [`${LINES}HOLDFAST_NAMESPACE=app\n`, "HOLDFAST_NAMESPACE=app2"],
-      [
-        `UPSTASH_REDIS_URL=${url}\nUPSTASH_REDIS_TOKEN=s3cret\n`,
-        "UPSTASH_REDIS_URL=https://us1.upstash.io\n",
-      ],
-    ])("is rejected if %j would lose %j", async (start, appended) => {
-      await expect(read(Buffer.concat([encode(start), encodeOther(appended)]))).rejects.toThrow(
-        /mixes encodings.* Recreate it as UTF-8/,
-      );
-      await expect(read(encode(start + appended))).resolves.toBeDefined();
-    });
-
-    it.each([
-      "\r\n",
-      "# HOLDFAST_NAMESPACE=shop\r\n",
-      "STRIPE_KEY=sk_test\r\n",
-      "UPSTASH_REDIS_URL=rediss://eu1.upstash.io\r\n",
-      `${TOKEN}=s3cret\r\n`,
-      `${TOKEN}=s3cret`,
-    ])("is read if the appended %j changes no setting", async (appended) => {
-      expect(await read(Buffer.concat([encode(LINES), encodeOther(appended)]))).toEqual([url, "s3cret"]);
-    });
-  });
-});
-
-it("reads a file in which a later line overrides a setting in another encoding", async () => {
-  const hiddenLine = utf16("HOLDFAST_NAMESPACE=old\n").swap16();
-  const bytes = Buffer.concat([Buffer.from(LINES), hiddenLine, Buffer.from("HOLDFAST_NAMESPACE=café\n")]);
-  expect(await read(bytes, ["HOLDFAST_NAMESPACE"])).toEqual(["café"]);
 });
 
 it.each([
