@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
 import { createContext, runInContext } from "node:vm";
-import { beforeAll, expect, it, vi } from "vitest";
+import { beforeAll, expect, it } from "vitest";
 import type * as core from "../../packages/sdk/core/index.ts";
 import { bundleApp } from "../support/bundle-app.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
@@ -60,22 +60,6 @@ onEveryEngine("the SDK in a browser where Symbol.asyncDispose is polyfilled afte
   });
 });
 
-/** The original AbortSignal, without `reason`, which React Native still uses. */
-class OldSignal extends EventTarget {
-  static readonly aborted = new WeakSet<OldSignal>();
-  get aborted(): boolean {
-    return OldSignal.aborted.has(this);
-  }
-}
-class OldController {
-  readonly signal = new OldSignal();
-  abort(): void {
-    if (this.signal.aborted) return;
-    OldSignal.aborted.add(this.signal);
-    this.signal.dispatchEvent(new Event("abort"));
-  }
-}
-
 /** Like React Native's fetch, resolves only after the whole body arrives, so an event stream never resolves. */
 async function fetchWhole(url: string, { signal, ...init }: RequestInit): Promise<Response> {
   const bridge = new AbortController();
@@ -86,9 +70,9 @@ async function fetchWhole(url: string, { signal, ...init }: RequestInit): Promis
   return { ok, status, headers, text: async () => text } as Response;
 }
 
-onEveryEngine("the SDK without AbortSignal.reason or streaming fetch, as in React Native", (f) => {
+onEveryEngine("the SDK without streaming fetch", (f) => {
   const load = () => {
-    const { holdfast } = loadInOlderBrowser({ AbortController: OldController, fetch: fetchWhole });
+    const { holdfast } = loadInOlderBrowser({ fetch: fetchWhole });
     return holdfast.createLocks({ store: holdfast.restStore({ url: f.gateway.url, token: TOKEN }) });
   };
 
@@ -101,37 +85,14 @@ onEveryEngine("the SDK without AbortSignal.reason or streaming fetch, as in Reac
     expect(performance.now() - started).toBeLessThan(5000);
     await mine.release();
   });
+});
 
-  it("rejects with an AbortError and leaves the queue when a wait is aborted", async () => {
-    const name = f.name();
+onEveryEngine("the SDK with a signal from an outdated AbortController polyfill", (f) => {
+  it("rejects with invalid-argument if the signal lacks throwIfAborted()", async () => {
     const { locks } = f.client();
-    await locks.acquire(name);
-    const cancel = new OldController();
-    const waiting = load()
-      .acquire(name, { signal: cancel.signal as unknown as AbortSignal })
-      .catch((error) => error);
-    await vi.waitFor(async () => expect((await locks.inspect(name)).waiting).toBe(1));
-    cancel.abort();
-    expect(await waiting).toMatchObject({ name: "AbortError" });
-    await vi.waitFor(async () => expect((await locks.inspect(name)).waiting).toBe(0));
-  });
-
-  it("provides reason and throwIfAborted() on a signal that was passed to request()", async () => {
-    const cancel = new OldController();
-    const signal = cancel.signal as unknown as AbortSignal;
-    const { locks } = f.client();
-    await locks.request(f.name(), { signal }, () => {});
-    expect(signal.reason).toBeUndefined();
-    expect(() => signal.throwIfAborted()).not.toThrow();
-    cancel.abort();
-    expect(signal.reason).toMatchObject({ name: "AbortError" });
-    await expect(async () => signal.throwIfAborted()).rejects.toBe(signal.reason);
-  });
-
-  it("aborts lease.signal with a 'lost' error as its reason when the lease expires", async () => {
-    const lease = await load().acquire(f.name(), { ttlMs: 500 });
-    await new Promise((resolve) => lease.signal.addEventListener("abort", resolve));
-    expect(lease.signal.reason).toMatchObject({ code: "lost", reason: "expired" });
-    expect(() => lease.signal.throwIfAborted()).toThrow(/was lost/);
+    const acquire = (signal: object) => locks.acquire(f.name(), { signal: signal as AbortSignal });
+    const signal = Object.assign(new EventTarget(), { aborted: false });
+    await expect(acquire(signal)).rejects.toMatchObject({ code: "invalid-argument" });
+    await expect(acquire(Object.assign(signal, { throwIfAborted() {} }))).resolves.toBeDefined();
   });
 });

@@ -34,12 +34,12 @@ export function combineSignals(...signals: readonly (AbortSignal | undefined)[])
 } {
   const controller = new AbortController();
   const unsubscribeFns = signals.map((signal) => {
-    const abort = () => abortWith(controller, signal?.reason);
+    const abort = () => controller.abort(signal?.reason);
     if (signal?.aborted) abort();
     return onAbort(signal, abort);
   });
   return {
-    signal: polyfillSignal(controller.signal),
+    signal: controller.signal,
     stop() {
       for (const unsubscribe of unsubscribeFns) unsubscribe();
     },
@@ -60,45 +60,12 @@ function addSharedListener(signal: AbortSignal): SharedListener {
   return sharedListener;
 }
 
-/** Abort reasons, for platforms that discard them. */
-const abortReasons = new WeakMap<AbortSignal, unknown>();
-
-/** Adds `reason` and `throwIfAborted` to the signals of older platforms, such as React Native. */
-export function polyfillSignal(signal: AbortSignal): AbortSignal {
-  if (typeof signal.throwIfAborted === "function") return signal;
-  const readReason = () => {
-    if (signal.aborted && !abortReasons.has(signal))
-      abortReasons.set(
-        signal,
-        Object.assign(new Error("This operation was aborted."), { name: "AbortError" }),
-      );
-    return abortReasons.get(signal);
-  };
-  return Object.defineProperties(signal, {
-    reason: { configurable: true, get: readReason },
-    throwIfAborted: {
-      configurable: true,
-      writable: true,
-      value() {
-        if (signal.aborted) throw readReason();
-      },
-    },
-  });
-}
-
-/** Aborts with a reason, even on platforms that ignore it. */
-export function abortWith(controller: AbortController, reason: unknown): void {
-  if (polyfillSignal(controller.signal).aborted) return;
-  abortReasons.set(controller.signal, reason);
-  controller.abort(reason);
-}
-
 /**
  * Calls `check` before each read of the signal's state, so `check` can abort it first. Timers can't fire during a long
  * computation, so `signal.aborted` would otherwise stay false after the lease expired.
  */
 export function guardSignal(signal: AbortSignal, check: () => void): AbortSignal {
-  const { throwIfAborted } = polyfillSignal(signal);
+  const { throwIfAborted } = signal;
   const withCheck = (read: () => unknown) => () => {
     check();
     return read.call(signal);
@@ -107,14 +74,12 @@ export function guardSignal(signal: AbortSignal, check: () => void): AbortSignal
     throwIfAborted: { configurable: true, writable: true, value: withCheck(throwIfAborted) },
   };
   for (const name of ["aborted", "reason"] as const) {
-    const ownDescriptor = Object.getOwnPropertyDescriptor(signal, name);
-    // With a compatibility date before 2022-01-31, a Worker's signal keeps its state in plain properties, which can't
-    // be wrapped. It's safe to skip them. A deployed Worker's clock doesn't advance during a computation, so `check`
-    // wouldn't see an expiration anyway.
-    if (ownDescriptor && !ownDescriptor.get) continue;
+    // A Worker with no compatibility date, or one before 2022-01-31, keeps this state in plain properties. Wrapping them
+    // would hide the abort. Its clock doesn't advance during a computation, so `check` wouldn't see an expiration anyway.
+    if (Object.hasOwn(signal, name)) continue;
     // Use `Reflect.get`, because older workerd versions throw if the prototype's descriptor is read.
     const readInherited = () => Reflect.get(Object.getPrototypeOf(signal), name, signal);
-    guardedProperties[name] = { configurable: true, get: withCheck(ownDescriptor?.get ?? readInherited) };
+    guardedProperties[name] = { configurable: true, get: withCheck(readInherited) };
   }
   return Object.defineProperties(signal, guardedProperties);
 }

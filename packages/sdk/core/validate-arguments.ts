@@ -1,4 +1,3 @@
-import { polyfillSignal } from "./abort-signals.ts";
 import { MAX_METADATA_LENGTH } from "./argument-limits.ts";
 import { invalid } from "./errors.ts";
 
@@ -77,14 +76,16 @@ export function checkMetadata(metadata: unknown): string {
  */
 export function checkSignal(signal: unknown, name = "signal"): AbortSignal | undefined {
   if (signal === undefined) return undefined;
-  const { addEventListener, removeEventListener, aborted } = (signal ?? {}) as Partial<AbortSignal>;
+  const { addEventListener, removeEventListener, throwIfAborted, aborted } = (signal ??
+    {}) as Partial<AbortSignal>;
   if (
     typeof addEventListener !== "function" ||
     typeof removeEventListener !== "function" ||
+    typeof throwIfAborted !== "function" ||
     typeof aborted !== "boolean"
   )
     throw invalid(`${name} must be an AbortSignal.`);
-  return polyfillSignal(signal as AbortSignal);
+  return signal as AbortSignal;
 }
 
 /** Only numbers are shown: any other value may contain a secret. */

@@ -1,4 +1,3 @@
-import { polyfillSignal } from "../../core/abort-signals.ts";
 import { systemClock } from "../../core/clock.ts";
 import {
   type AcquireOptions,
@@ -108,7 +107,7 @@ export class LockSession {
 
   async #waitForLease(): Promise<void> {
     const { locks, name, options } = this.#lockRequest;
-    const signal = polyfillSignal(this.#waitController.signal);
+    const signal = this.#waitController.signal;
     const setState = (lockState: LockState) => {
       if (!signal.aborted) this.#setState(lockState);
     };
@@ -141,7 +140,7 @@ export class LockSession {
    */
   async #stealLock(): Promise<void> {
     const { locks, name, options } = this.#lockRequest;
-    const signal = polyfillSignal(this.#sessionController.signal);
+    const signal = this.#sessionController.signal;
     try {
       this.#setLease(await locks.acquire(name, { ...options, steal: true, signal }));
     } catch (error) {

@@ -1,4 +1,3 @@
-import { polyfillSignal } from "../../core/abort-signals.ts";
 import { sleep } from "../../core/clock.ts";
 import { HoldfastError } from "../../core/errors.ts";
 import type { Locks } from "../../core/index.ts";
@@ -69,7 +68,6 @@ export class LockWatcher {
   #restart(): void {
     this.#watchLoopController?.abort();
     this.#watchLoopController = new AbortController();
-    polyfillSignal(this.#watchLoopController.signal);
     this.#isStreaming = false;
     this.#pollIntervalMs = MIN_POLL_INTERVAL_MS;
     if (this.#names.length === 0) this.#lockStates.clear();

@@ -1,4 +1,4 @@
-import { abortWith, guardSignal } from "../../core/abort-signals.ts";
+import { guardSignal } from "../../core/abort-signals.ts";
 import type { Locks } from "../../core/create-locks.ts";
 import { startCallback } from "../../core/lease/extend-before-callback.ts";
 import { keepAlive, releaseAfterCallback } from "../../core/lease/held-lease.ts";
@@ -73,7 +73,7 @@ export class Holding {
     lease.signal.addEventListener("abort", () => {
       if (this.#isClosed || this.expiresAt() > 0) return;
       this.signal.error = lease.signal.reason;
-      abortWith(this.#lossController, lease.signal.reason);
+      this.#lossController.abort(lease.signal.reason);
     });
   }
 

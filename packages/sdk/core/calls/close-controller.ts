@@ -1,4 +1,4 @@
-import { abortWith, combineSignals, onAbort, polyfillSignal } from "../abort-signals.ts";
+import { combineSignals, onAbort } from "../abort-signals.ts";
 import type { HoldfastError } from "../errors.ts";
 import { isWorkerd } from "../request-scope.ts";
 import { checkSignal } from "../validate-arguments.ts";
@@ -19,7 +19,7 @@ export class CloseController {
   readonly #shutdown: Shutdown;
   /** Undefined in Workers, which have no shutdown signal and can't share a controller between requests. */
   readonly #controller = isWorkerd() ? undefined : new AbortController();
-  readonly signal: AbortSignal | undefined = this.#controller && polyfillSignal(this.#controller.signal);
+  readonly signal: AbortSignal | undefined = this.#controller?.signal;
   #closePromise: Promise<void> | undefined;
 
   /** @param shutdown - Ends in-progress work. See `shutdown.ts`. */
@@ -53,7 +53,7 @@ export class CloseController {
   }
 
   readonly close: (options?: unknown) => Promise<void> = createCloseMethod((until) => {
-    if (this.#controller) abortWith(this.#controller, this.#createError());
+    this.#controller?.abort(this.#createError());
     this.#closePromise ??= this.#shutdown(until);
     return this.#closePromise;
   });

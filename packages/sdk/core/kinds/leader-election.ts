@@ -1,4 +1,4 @@
-import { abortWith, onAbort } from "../abort-signals.ts";
+import { onAbort } from "../abort-signals.ts";
 import type { LocksContext } from "../calls/client-context.ts";
 import { randomFraction, sleep } from "../clock.ts";
 import { mutex } from "../commands/acquire-attempt-fields.ts";
@@ -136,7 +136,7 @@ export function createElection(context: LocksContext, name: string): Election {
     controller: AbortController,
   ): AsyncGenerator<Leader | undefined, undefined> {
     signal?.throwIfAborted();
-    const removeAbortListener = onAbort(signal, () => abortWith(controller, signal?.reason));
+    const removeAbortListener = onAbort(signal, () => controller.abort(signal?.reason));
     try {
       let lastFence: number | undefined;
       for (let isFirstPoll = true; ; isFirstPoll = false) {
@@ -204,7 +204,7 @@ export function createElection(context: LocksContext, name: string): Election {
             next: () => leaderChanges.next(),
             return() {
               // A generator's `return()` waits for the current step, which may be a long sleep, so abort it first.
-              abortWith(controller, LOOP_EXIT_REASON);
+              controller.abort(LOOP_EXIT_REASON);
               return leaderChanges.return(undefined);
             },
           };

@@ -1,4 +1,4 @@
-import { abortWith, combineSignals } from "../abort-signals.ts";
+import { combineSignals } from "../abort-signals.ts";
 import { copyResponse } from "../calls/copy-response.ts";
 import { partsToCopy } from "../calls/detect-decompressed-body.ts";
 import type { LockVerbs } from "../calls/lock-methods.ts";
@@ -135,7 +135,7 @@ function respondUnderLock(
 
     async function onCancel(reason: unknown): Promise<void> {
       if (!cancelOnDisconnect) return;
-      abortWith(cancelController, reason);
+      cancelController.abort(reason);
       await lockReleasePromise.catch(() => {});
     }
 

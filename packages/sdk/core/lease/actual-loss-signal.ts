@@ -1,4 +1,4 @@
-import { abortWith, onAbort, polyfillSignal } from "../abort-signals.ts";
+import { onAbort } from "../abort-signals.ts";
 import { isHeldLease } from "./held-lease.ts";
 import type { Lease } from "./lease.ts";
 
@@ -11,9 +11,8 @@ export function actualLossSignal(lease: Lease): AbortSignal {
   if (!isHeldLease(lease)) return signal;
   const leaseState = lease.leaseState;
   const lossController = new AbortController();
-  const abortOnLoss = () =>
-    leaseState.onEnd(() => leaseState.loss && abortWith(lossController, signal.reason));
+  const abortOnLoss = () => leaseState.onEnd(() => leaseState.loss && lossController.abort(signal.reason));
   if (signal.aborted) abortOnLoss();
   else onAbort(signal, abortOnLoss);
-  return polyfillSignal(lossController.signal);
+  return lossController.signal;
 }

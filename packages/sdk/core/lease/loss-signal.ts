@@ -1,27 +1,18 @@
-import { abortWith, guardSignal } from "../abort-signals.ts";
-import { type Clock, elapsedMs, type Instant, instant } from "../clock.ts";
+import { guardSignal } from "../abort-signals.ts";
 import type { LeaseState } from "./lease-state.ts";
 
-/**
- * A holder can react to an abort without reading the signal, so `abortWith`'s own read counts as noticing the loss.
- * Where reads can't be tracked (see `guardSignal`), exiting an `await using` block this soon after the abort counts.
- */
-const LOSS_NOTICED_WINDOW_MS = 50;
-
 export class LeaseLossSignal {
-  readonly #clock: Clock;
   readonly #lease: LeaseState;
   /** Created lazily, because most leases never use it. */
   #controller: AbortController | undefined;
-  #abortedAt: Instant | undefined;
   #wasLossObserved = false;
 
-  constructor(clock: Clock, lease: LeaseState) {
-    this.#clock = clock;
+  constructor(lease: LeaseState) {
     this.#lease = lease;
     lease.onStop(() => {
       if (!this.#controller) return;
-      this.#abortedAt = instant(clock);
+      // A holder can react to the abort without reading the signal, so the abort itself counts as noticing the loss.
+      if (lease.stopReason) this.#wasLossObserved = true;
       this.#abortIfLost(this.#controller);
     });
   }
@@ -39,8 +30,7 @@ export class LeaseLossSignal {
   }
 
   get wasNoticed(): boolean {
-    if (this.#wasLossObserved) return true;
-    return this.#abortedAt !== undefined && elapsedMs(this.#clock, this.#abortedAt) < LOSS_NOTICED_WINDOW_MS;
+    return this.#wasLossObserved;
   }
 
   /** Call this when the holder reads the lease's state. */
@@ -55,6 +45,6 @@ export class LeaseLossSignal {
 
   #abortIfLost(controller: AbortController): void {
     const { stopReason } = this.#lease;
-    if (stopReason) abortWith(controller, this.#lease.lostError(stopReason));
+    if (stopReason) controller.abort(this.#lease.lostError(stopReason));
   }
 }

@@ -1,5 +1,5 @@
 import type { Context } from "hono";
-import { abortWith, onAbort } from "../../core/abort-signals.ts";
+import { onAbort } from "../../core/abort-signals.ts";
 import { copyResponse, isChunked } from "../../core/calls/copy-response.ts";
 import { partsToCopy } from "../../core/calls/detect-decompressed-body.ts";
 import { BodyRelay } from "../../core/calls/response-body-relay.ts";
@@ -32,7 +32,7 @@ export async function sendUnderLock(
   }
 
   const readAbortController = new AbortController();
-  const stopReading = () => abortWith(readAbortController, lostSignal.reason);
+  const stopReading = () => readAbortController.abort(lostSignal.reason);
   const bodyRelay = new BodyRelay(body, head.headers, {
     signal: c.req.raw.signal,
     // Losing the lease doesn't interrupt a client's stream. The source is canceled only once the client is gone too.

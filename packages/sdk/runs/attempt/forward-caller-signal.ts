@@ -1,4 +1,4 @@
-import { abortWith, onAbort } from "../../core/abort-signals.ts";
+import { onAbort } from "../../core/abort-signals.ts";
 import { findLeaseAbortedByClose, type LeaseState } from "../../core/lease/lease-state.ts";
 
 /**
@@ -9,7 +9,7 @@ import { findLeaseAbortedByClose, type LeaseState } from "../../core/lease/lease
  */
 export function forwardCallerSignal(signal: AbortSignal): { readonly signal: AbortSignal; stop(): void } {
   const controller = new AbortController();
-  const forwardAbort = () => abortWith(controller, signal.reason);
+  const forwardAbort = () => controller.abort(signal.reason);
   let closingLease: LeaseState | undefined;
   const stopListening = onAbort(signal, () => {
     closingLease = findLeaseAbortedByClose(signal);
