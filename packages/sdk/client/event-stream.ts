@@ -1,6 +1,7 @@
+import { createParser } from "eventsource-parser";
 import { backgroundTimer } from "../core/clock.ts";
 import type { Clock } from "../core/index.ts";
-import { readLines } from "../core/store/rest-protocol.ts";
+import { readTextChunks } from "../core/store/rest-protocol.ts";
 import type { ClientSession } from "./http-lock-commands.ts";
 import { withStreamSlot } from "./page/cross-tab-stream-limit.ts";
 import type { ServiceCall, Transport } from "./transport/transport.ts";
@@ -43,29 +44,30 @@ export function createStreamReader(
   };
 }
 
-/** Maximum length of a partial line, far longer than any event. */
-const MAX_LINE_LENGTH = 262_144;
+/** Far longer than any event that the service sends. */
+const MAX_EVENT_LENGTH = 262_144;
 
-/** Reads Server-Sent Events (HTML standard §9.2.6). `resetIdleTimer` is called for all data, comments included. */
-function readEvents(
+/**
+ * Reads Server-Sent Events. `resetIdleTimer` is called for all data, comments included. The standard drops an event
+ * that has no `data` line, so the service sends one even if it's empty.
+ */
+export function readEvents(
   body: ReadableStream<Uint8Array>,
   onEvent: OnEvent,
   resetIdleTimer: () => void,
   signal: AbortSignal,
 ): Promise<void> {
-  let eventType = "";
-  let dataLines: string[] = [];
-  const onLines = (lines: readonly string[]) => {
+  const parser = createParser({
+    maxBufferSize: MAX_EVENT_LENGTH,
+    onEvent: ({ event = "", data }) => onEvent(event, data),
+    onError(error) {
+      // The other errors are for unknown fields and invalid `retry` values, which the standard says to ignore.
+      if (error.type === "max-buffer-size-exceeded") throw error;
+    },
+  });
+  const onText = (text: string) => {
     resetIdleTimer();
-    for (const line of lines) {
-      const [, field, fieldValue = ""] = /^(\w+)(?:: ?(.*))?$/s.exec(line) ?? [];
-      if (field === "event") eventType = fieldValue;
-      if (field === "data") dataLines.push(fieldValue);
-      if (line !== "") continue;
-      if (eventType !== "" || dataLines.length > 0) onEvent(eventType, dataLines.join("\n"));
-      eventType = "";
-      dataLines = [];
-    }
+    parser.feed(text);
   };
-  return readLines(body, MAX_LINE_LENGTH, onLines, signal);
+  return readTextChunks(body, onText, signal);
 }

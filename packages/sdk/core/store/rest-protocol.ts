@@ -91,21 +91,24 @@ export function readEventStream(
   onData: (data: string) => void,
   signal: AbortSignal,
 ): Promise<void> {
-  const onLines = (lines: readonly string[]) => {
+  let partialLine = "";
+  const onText = (text: string) => {
+    const lines = (partialLine + text).split(/\r?\n/);
+    partialLine = lines.pop() ?? "";
+    if (partialLine.length > MAX_LINE_LENGTH) throw new Error("an event is too long");
     for (const line of lines) if (line.startsWith("data: ")) onData(line.slice(6));
   };
-  return readLines(body, MAX_LINE_LENGTH, onLines, signal);
+  return readTextChunks(body, onText, signal);
 }
 
 /**
- * Each `onLines` call gets the lines that end in one chunk, which may be none.
+ * Calls `onText` with each chunk of a UTF-8 body until it ends.
  *
  * @param signal - The `fetch` signal. Aborting it also ends the body.
  */
-export async function readLines(
+export async function readTextChunks(
   body: ReadableStream<Uint8Array>,
-  maxLineLength: number,
-  onLines: (lines: readonly string[]) => void,
+  onText: (text: string) => void,
   signal: AbortSignal,
 ): Promise<void> {
   const reader = body.getReader();
@@ -113,13 +116,9 @@ export async function readLines(
   // open, which keeps the process alive.
   signal.addEventListener("abort", () => void reader.cancel().catch(() => {}), { once: true });
   const decoder = new TextDecoder();
-  let partialLine = "";
   for (;;) {
     const { done, value } = await reader.read();
     if (done) return;
-    const lines = (partialLine + decoder.decode(value, { stream: true })).split(/\r?\n/);
-    partialLine = lines.pop() ?? "";
-    if (partialLine.length > maxLineLength) throw new Error("an event is too long");
-    onLines(lines);
+    onText(decoder.decode(value, { stream: true }));
   }
 }
