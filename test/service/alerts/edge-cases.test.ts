@@ -180,7 +180,7 @@ onEveryEngine("alert edge cases", (fixture) => {
       for (let i = 0; i < count; i++) await pool.acquire({ ttlMs: 10 * MINUTE_MS, renew: false });
       await scene.advanceMinutes(1);
       expect(scene.alerts).toMatchObject([
-        { rule: "held", text: expect.stringContaining("62 min by stuck-1") },
+        { rule: "held", text: expect.stringContaining("1h 2m by stuck-1") },
       ]);
       const { text } = await scene.call("GET", "/metrics");
       expect(text).toMatch(/^holdfast_lock_longest_hold_seconds\{tenant=""\} 372\d/m);

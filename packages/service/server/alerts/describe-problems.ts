@@ -1,3 +1,4 @@
+import prettyMs from "pretty-ms";
 import type { LockEventBody } from "../../protocol/index.ts";
 import { displayNameFromMetadata } from "../../protocol/shared-types.ts";
 import { countLiveWaiters, type LockSnapshot } from "../inventory/lock-snapshot.ts";
@@ -75,8 +76,5 @@ export function lostLeaseProblem(event: LockEventBody): DetectedProblem {
 }
 
 function formatDuration(ms: number): string {
-  const minutes = Math.floor(ms / 60_000);
-  if (minutes < 120) return `${minutes} min`;
-  const hours = Math.floor(minutes / 60);
-  return hours < 48 ? `${hours} h` : `${Math.floor(hours / 24)} days`;
+  return prettyMs(Math.max(0, ms), { unitCount: 2, secondsDecimalDigits: 0, hideYear: true });
 }

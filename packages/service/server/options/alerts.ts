@@ -1,4 +1,5 @@
 import { parseUrl } from "@holdfast/sdk/internal";
+import { decodeBase64 } from "hono/utils/encode";
 import { misconfigured } from "../problem-response.ts";
 import { isPrivateHost } from "./private-addresses.ts";
 
@@ -114,7 +115,7 @@ export function signingKeys(secret: string): Uint8Array<ArrayBuffer>[] {
 
 function fromBase64(text: string): Uint8Array<ArrayBuffer>[] {
   try {
-    return [Uint8Array.from(atob(text), (char) => char.charCodeAt(0))];
+    return [decodeBase64(text)];
   } catch {
     return [];
   }

@@ -11,14 +11,16 @@ import {
 } from "./formatters.ts";
 
 test.each([
+  [-5, "0 ms"],
   [0, "0 ms"],
   [849.6, "850 ms"],
   [4250, "4.2 s"],
   [9999, "9.9 s"],
   [38_900, "38 s"],
   [240_000, "4 min"],
-  [243_000, "4 min 03 s"],
-  [7_500_000, "2 h 05 min"],
+  [243_000, "4 min 3 s"],
+  [7_500_000, "2 h 5 min"],
+  [169_200_000, "47 h"],
   [273_600_000, "3 d 4 h"],
 ])("formatDuration() formats %d ms as %s", (ms, text) => expect(formatDuration(ms)).toBe(text));
 

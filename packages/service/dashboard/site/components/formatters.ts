@@ -1,3 +1,6 @@
+import prettyMs from "pretty-ms";
+
+const TWO_DAYS_MS = 48 * 3_600_000;
 const integerFormat = new Intl.NumberFormat("en");
 const TIME_OPTIONS = { hour: "2-digit", minute: "2-digit", second: "2-digit" } as const;
 const timeFormat = new Intl.DateTimeFormat("en-GB", TIME_OPTIONS);
@@ -14,17 +17,17 @@ export function formatCount(count: number): string {
   return integerFormat.format(count);
 }
 
-/** Formats a duration. Examples: 850 ms, 4.2 s, 38 s, 4 min, 4 min 03 s, 2 h 05 min, 3 d 4 h. */
+/** Formats a duration. Examples: 850 ms, 4.2 s, 38 s, 4 min, 4 min 3 s, 2 h 5 min, 3 d 4 h. */
 export function formatDuration(durationMs: number): string {
-  if (durationMs < 1000) return `${Math.max(0, Math.round(durationMs))} ms`;
-  if (durationMs < 10_000) return `${Math.floor(durationMs / 100) / 10} s`;
-  const seconds = Math.floor(durationMs / 1000);
-  if (seconds < 60) return `${seconds} s`;
-  const minutes = Math.floor(seconds / 60);
-  if (minutes < 60) return `${minutes} min${formatRemainder(padTwoDigits(seconds % 60), "s")}`;
-  const hours = Math.floor(minutes / 60);
-  if (hours < 48) return `${hours} h${formatRemainder(padTwoDigits(minutes % 60), "min")}`;
-  return `${integerFormat.format(Math.floor(hours / 24))} d${formatRemainder(String(hours % 24), "h")}`;
+  const text = prettyMs(Math.max(0, Math.round(durationMs)), {
+    unitCount: 2,
+    secondsDecimalDigits: durationMs < 10_000 ? 1 : 0,
+    // For a daily job, `47 h` says more than `1 d`.
+    hideYearAndDays: durationMs < TWO_DAYS_MS,
+    hideYear: true,
+  });
+  // Match the units in the dashboard's labels.
+  return text.replace(/[a-z]+/g, (unit) => (unit === "m" ? " min" : ` ${unit}`));
 }
 
 /** Rounds down to whole seconds, for timers that count up. */
@@ -54,14 +57,6 @@ export function formatDate(timestamp: number): string {
 
 export function pluralize(count: number, singular: string, pluralForm = `${singular}s`): string {
   return `${formatCount(count)} ${count === 1 ? singular : pluralForm}`;
-}
-
-function formatRemainder(amount: string, unit: string): string {
-  return Number(amount) === 0 ? "" : ` ${amount} ${unit}`;
-}
-
-function padTwoDigits(value: number): string {
-  return String(value).padStart(2, "0");
 }
 
 /**
