@@ -7,6 +7,7 @@ export { readLockPage } from "./client/transport/parse-responses.ts";
 export type { ServiceResponse } from "./client/transport/transport.ts";
 export { onAbort } from "./core/abort-signals.ts";
 export { MIN_TTL_MS, MODE_CHECK_FENCE } from "./core/argument-limits.ts";
+export { chunk, groupBy } from "./core/array-helpers.ts";
 export { MAX_TIMER_MS, raceTimeout, sleep } from "./core/clock.ts";
 export { mutex } from "./core/commands/acquire-attempt-fields.ts";
 export type { StoreLeaseCommands } from "./core/commands/lease-commands.ts";

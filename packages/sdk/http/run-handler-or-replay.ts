@@ -1,9 +1,9 @@
 import { combineSignals } from "../core/abort-signals.ts";
 import type { RunInBackground } from "../core/background-work.ts";
 import { hasCode } from "../core/errors.ts";
+import { withResolvers } from "../core/promise-with-resolvers.ts";
 import type { OnceCall } from "../once/options.ts";
 import type { OnceOutcome, OnceRun } from "../once/outcome-types.ts";
-import { withResolvers } from "../runs/promise-with-resolvers.ts";
 import { commit, finalizeKeyClaim, shouldStoreResponse } from "./commit-or-release-key.ts";
 import { embedsOtherFingerprint } from "./embedded-fingerprint.ts";
 import {

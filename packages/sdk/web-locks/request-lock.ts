@@ -1,5 +1,6 @@
 import { onAbort } from "../core/abort-signals.ts";
 import type { Lease } from "../core/index.ts";
+import { withResolvers } from "../core/promise-with-resolvers.ts";
 import { holdLock, invokeCallback } from "./hold-lock.ts";
 import type { LocksBelow, ResolvedManagerOptions } from "./manager-options.ts";
 import type { RequestArguments } from "./request-arguments.ts";
@@ -21,7 +22,7 @@ export function requestLock(
    * the manager's earlier tasks have finished.
    */
   const waitController = new AbortController();
-  const deferredResult = createDeferred<unknown>();
+  const deferredResult = withResolvers<unknown>();
   /** Set when the request joins the store's queue, and resolved when it leaves. */
   let queueExitDeferred: Deferred<void> | undefined;
   /** A lease that was granted after the caller's signal aborted. `leaveQueue` releases it. */
@@ -58,9 +59,9 @@ export function requestLock(
         else requestResolvers.resolve(invokeCallback(callback, null));
         return;
       }
-      const queueEntryDeferred = createDeferred<void>();
+      const queueEntryDeferred = withResolvers<void>();
       const onPlace = (queueChange: "taken" | "left") => {
-        if (queueChange === "taken") queueExitDeferred = createDeferred();
+        if (queueChange === "taken") queueExitDeferred = withResolvers();
         else queueExitDeferred?.resolve();
         queueEntryDeferred.resolve();
       };
@@ -115,14 +116,4 @@ export interface ManagerContext {
   readonly queue: () => TaskQueue;
 }
 
-type Deferred<T> = ReturnType<typeof createDeferred<T>>;
-
-/** Node 20 has no `Promise.withResolvers`. */
-function createDeferred<T>() {
-  let resolve: (value: T | PromiseLike<T>) => void = () => {};
-  let reject: (reason: unknown) => void = () => {};
-  const promise = new Promise<T>((...resolverFunctions) => {
-    [resolve, reject] = resolverFunctions;
-  });
-  return { promise, resolve, reject };
-}
+type Deferred<T> = ReturnType<typeof withResolvers<T>>;

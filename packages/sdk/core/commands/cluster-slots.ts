@@ -1,4 +1,4 @@
-import { groupBy } from "../group-by.ts";
+import { groupBy } from "../array-helpers.ts";
 import { buildLockKeys } from "../lock-names-and-keys.ts";
 import type { RunOptions, Store } from "../store/store.ts";
 
@@ -58,10 +58,12 @@ export async function requestPerSlot<Item, T>(
       return Promise.all(group.map((item) => send([item])));
     }
   };
-  const groups = groupBy(
-    [...items.entries()],
-    ([i, item]) => `${slotOf(item)} ${Math.floor(i / maxGroupSize)}`,
-  );
+  const groups = [
+    ...groupBy(
+      [...items.entries()],
+      ([i, item]) => `${slotOf(item)} ${Math.floor(i / maxGroupSize)}`,
+    ).values(),
+  ];
   await Promise.all(groups.map((group) => send(group.map(([, item]) => item))));
   return items.map((item) => results.get(item) as T);
 }

@@ -1,8 +1,8 @@
+import { groupBy } from "../array-helpers.ts";
 import type { InspectReply } from "../commands/decode-replies.ts";
 import { listNamedLocks } from "../commands/list-locks.ts";
 import type { ListedLock } from "../commands/read-lock-records.ts";
 import { isUnreadableRecord } from "../commands/run-lock-script.ts";
-import { groupBy } from "../group-by.ts";
 import type { RunOptions } from "../store/store.ts";
 import { findRepeatedValue, nthLargest } from "./majority-math.ts";
 import { noMajorityError } from "./node-errors.ts";
@@ -121,7 +121,7 @@ function findMajorityGroup<T>(
   getHolderId: (state: T) => string | undefined,
 ): [T, ...T[]] | undefined {
   const minGroupSize = Math.max(majority - (nodes.length - replyCount), 1);
-  return groupBy(nodeLockStates.filter(getHolderId), getHolderId).find(
+  return [...groupBy(nodeLockStates.filter(getHolderId), getHolderId).values()].find(
     (group) => group.length >= minGroupSize,
   );
 }
@@ -136,7 +136,7 @@ export async function listQuorumLocks(
     listNamedLocks(store, client.namespace, names, nodeOptions),
   );
   if (values.length < client.majority) throw noMajorityError(client, errors);
-  return groupBy(values.flat(), ({ name }) => name).map((locks) => {
+  return [...groupBy(values.flat(), ({ name }) => name).values()].map((locks) => {
     const statesWithHolder = findMajorityGroup(client, values.length, locks, ({ holder }) => holder?.hash);
     if (!statesWithHolder) return { ...locks[0], used: 0, holders: 0, holder: undefined };
     // A node that lost its data and voted again may lack the metadata.

@@ -1,9 +1,10 @@
+import { chunk } from "../../core/array-helpers.ts";
 import { invalid } from "../../core/errors.ts";
 import type { RunOptions } from "../../core/index.ts";
 import { checkKnown, checkMs } from "../../core/validate-arguments.ts";
 import type { RunsClientContext } from "../../runs/client-context.ts";
 import type { JobHistory, RunRecord, TaskRecord } from "../../runs/commands/task-commands.ts";
-import { chunk, TASKS_PER_SCRIPT } from "../../runs/commands/task-reader.ts";
+import { TASKS_PER_SCRIPT } from "../../runs/commands/task-reader.ts";
 import { checkJob, DAY_MS, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
 import type { ScheduleDialect } from "../schedule/parse-expression.ts";
 import {

@@ -1,5 +1,5 @@
 import type { ServerResponse } from "node:http";
-import { withResolvers } from "../../runs/promise-with-resolvers.ts";
+import { withResolvers } from "../../core/promise-with-resolvers.ts";
 
 // A handler may return or await Fastify's reply. If the response closes before it's sent, Fastify 5.12.8 resumes the
 // handler, but 5.12.10 never does.

@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { Readable } from "node:stream";
-import { withResolvers } from "../../runs/promise-with-resolvers.ts";
+import { withResolvers } from "../../core/promise-with-resolvers.ts";
 import type { Bytes } from "../body-streams.ts";
 import { keepResponseOpen } from "./keep-response-open.ts";
 import {

@@ -1,4 +1,4 @@
-import { withResolvers } from "../../runs/promise-with-resolvers.ts";
+import { withResolvers } from "../../core/promise-with-resolvers.ts";
 
 // Tracks a handler's last action, such as setting a status. An action counts as the last only if the handler finishes
 // right after it, without waiting for anything.

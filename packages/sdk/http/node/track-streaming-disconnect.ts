@@ -1,7 +1,7 @@
 import type { EventEmitter } from "node:events";
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { setTimeout as sleep } from "node:timers/promises";
-import { withResolvers } from "../../runs/promise-with-resolvers.ts";
+import { withResolvers } from "../../core/promise-with-resolvers.ts";
 import type { KeptOpenResponse } from "./keep-response-open.ts";
 import { overrideMembers } from "./patch-response-object.ts";
 import { preserveRequestBody } from "./preserve-request-body.ts";

@@ -1,3 +1,4 @@
+import { chunk } from "../../core/array-helpers.ts";
 import { createSlotLookup, requestPerSlot } from "../../core/commands/cluster-slots.ts";
 import { decodeInspect, decodeList } from "../../core/commands/decode-replies.ts";
 import { scriptCaller } from "../../core/commands/run-lock-script.ts";
@@ -101,12 +102,6 @@ export function createTaskReader(
 
 function asAbandoned(runningTask: DecodedTask): DecodedTask {
   return { ...runningTask, record: { ...runningTask.record, state: "abandoned" } };
-}
-
-export function chunk<T>(items: readonly T[], chunkSize: number): readonly T[][] {
-  return Array.from({ length: Math.ceil(items.length / chunkSize) }, (_, i) =>
-    items.slice(i * chunkSize, (i + 1) * chunkSize),
-  );
 }
 
 /** The database remembers a lock for at least this long after the lock was last held. */

@@ -1,4 +1,4 @@
-import { chunk } from "../array-helpers.ts";
+import { chunk } from "@holdfast/sdk/internal";
 
 // A rejected message is sent again along with any newer alerts, so one that's too large would block them all.
 

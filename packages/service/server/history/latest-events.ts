@@ -1,5 +1,5 @@
+import { chunk, groupBy } from "@holdfast/sdk/internal";
 import type { LockEventBody } from "../../protocol/index.ts";
-import { chunk, groupBy } from "../array-helpers.ts";
 import { awaitReply, readStoredObject } from "../instance/database-replies.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
 import { isIdAfter } from "./read-stream-entries.ts";

@@ -1,5 +1,5 @@
+import { groupBy } from "@holdfast/sdk/internal";
 import type { LockEventBody, OverviewBody } from "../../protocol/index.ts";
-import { groupBy } from "../array-helpers.ts";
 import type { Command } from "../instance/database-replies.ts";
 import { awaitReply, readStoredObject } from "../instance/database-replies.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";

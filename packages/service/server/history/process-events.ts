@@ -1,5 +1,5 @@
+import { groupBy } from "@holdfast/sdk/internal";
 import type { LockEventBody } from "../../protocol/index.ts";
-import { groupBy } from "../array-helpers.ts";
 import { inBackground } from "../background-tasks.ts";
 import type { ServiceContext } from "../instance/handler-types.ts";
 import { mapPerService } from "../instance/service-state.ts";

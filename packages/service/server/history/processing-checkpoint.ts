@@ -1,4 +1,4 @@
-import { chunk } from "../array-helpers.ts";
+import { chunk } from "@holdfast/sdk/internal";
 import type { Command } from "../instance/database-replies.ts";
 import { awaitReply } from "../instance/database-replies.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";

@@ -1,6 +1,5 @@
-import { notify } from "@holdfast/sdk/internal";
+import { chunk, notify } from "@holdfast/sdk/internal";
 import type { LockEventBody } from "../../protocol/index.ts";
-import { chunk } from "../array-helpers.ts";
 import { databaseProblem } from "../instance/database-replies.ts";
 import { mapPerService } from "../instance/service-state.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";

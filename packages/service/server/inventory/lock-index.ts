@@ -1,5 +1,5 @@
 import { decodeName, encodeName } from "@holdfast/sdk/commands";
-import { chunk } from "../array-helpers.ts";
+import { chunk } from "@holdfast/sdk/internal";
 import { awaitReply } from "../instance/database-replies.ts";
 import { mapPerService } from "../instance/service-state.ts";
 import { crossTenantKeys, type TenantContext } from "../instance/tenant-context.ts";

@@ -1,6 +1,7 @@
 import { jobStatus } from "@holdfast/sdk/cron";
 import {
   allowedDelayMs,
+  chunk,
   createJobOverview,
   type DecodedJob,
   failedRunsKey,
@@ -9,7 +10,6 @@ import {
   mayHaveMissedFailures,
 } from "@holdfast/sdk/internal";
 import type { StuckBody } from "../../protocol/index.ts";
-import { chunk } from "../array-helpers.ts";
 import { awaitReply, readStoredObject } from "../instance/database-replies.ts";
 import { createJobLockInspector } from "../instance/job-lock-inspector.ts";
 import { timeLimits } from "../instance/store-request-limits.ts";

@@ -1,6 +1,5 @@
 import { type RecordedLock, readRecord } from "@holdfast/sdk/commands";
-import { buildLockKeys, listNamedLocks } from "@holdfast/sdk/internal";
-import { chunk } from "../array-helpers.ts";
+import { buildLockKeys, chunk, listNamedLocks } from "@holdfast/sdk/internal";
 import { awaitReply } from "../instance/database-replies.ts";
 import { cachePerTenant } from "../instance/per-tenant-cache.ts";
 import { timeLimits } from "../instance/store-request-limits.ts";

@@ -1,8 +1,7 @@
 import { decodeName, encodeName } from "@holdfast/sdk/commands";
 import { TASK_LIMITS } from "@holdfast/sdk/cron";
-import { createJobOverview } from "@holdfast/sdk/internal";
+import { chunk, createJobOverview } from "@holdfast/sdk/internal";
 import { tenant as tenantName } from "../../protocol/index.ts";
-import { chunk } from "../array-helpers.ts";
 import { awaitReply } from "../instance/database-replies.ts";
 import type { Service } from "../instance/service-state.ts";
 import { timeLimits } from "../instance/store-request-limits.ts";

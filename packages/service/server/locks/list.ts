@@ -1,6 +1,7 @@
 import type { Inspection } from "@holdfast/sdk";
 import { type ListedLock, storeConnection } from "@holdfast/sdk/commands";
 import {
+  chunk,
   INSPECT_LIMIT,
   ignoreUnreadable,
   listNamedLocks,
@@ -9,7 +10,6 @@ import {
 } from "@holdfast/sdk/internal";
 import type { LockPageBody, LockRow } from "../../protocol/index.ts";
 import { canAccessName } from "../accounts/permissions.ts";
-import { chunk } from "../array-helpers.ts";
 import type { Handler } from "../instance/handler-types.ts";
 import { timeLimits } from "../instance/store-request-limits.ts";
 import { batchedLockStore, type TenantContext, tenantContext } from "../instance/tenant-context.ts";

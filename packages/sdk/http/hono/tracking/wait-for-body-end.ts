@@ -1,4 +1,4 @@
-import { withResolvers } from "../../../runs/promise-with-resolvers.ts";
+import { withResolvers } from "../../../core/promise-with-resolvers.ts";
 import { type Bytes, drainBody } from "../../body-streams.ts";
 
 // The end of a response's body shows that the code producing it has finished. A canceled body doesn't show that,

@@ -1,0 +1,9 @@
+/** `Promise.withResolvers`, which Node 20 lacks. */
+export function withResolvers<T = void>() {
+  let resolve: (value: T | PromiseLike<T>) => void = () => {};
+  let reject: (reason: unknown) => void = () => {};
+  const promise = new Promise<T>((...resolverFunctions) => {
+    [resolve, reject] = resolverFunctions;
+  });
+  return { promise, resolve, reject };
+}
