@@ -35,6 +35,11 @@ const RUNNING: Record<string, Call> = {
       .catch((error) => expect(error.name).toBe("AbortError")),
 };
 
+async function releaseOnAbort(pendingLease: Promise<Lease>): Promise<void> {
+  const lease = await pendingLease;
+  lease.signal.addEventListener("abort", () => void lease.release());
+}
+
 onEveryEngine("close() while a callback is running", (f) => {
   const isHeld = async (name: string) => (await f.client().locks.inspect(name)).held;
 
@@ -54,7 +59,7 @@ onEveryEngine("close() while a callback is running", (f) => {
     async (kind, call) => {
       const [name, idle] = [f.name(), f.name()];
       const { locks } = f.client();
-      await locks.acquire(idle);
+      await releaseOnAbort(locks.acquire(idle));
       const { signal, finish, result } = await start(call, locks, name);
       const started = performance.now();
       const closed = locks.close();
@@ -74,7 +79,7 @@ onEveryEngine("close() while a callback is running", (f) => {
     const [key, idle] = [f.name(), f.name()];
     const store = restStore(restOptions(f));
     const locks = createLocks({ store });
-    await locks.acquire(idle);
+    await releaseOnAbort(locks.acquire(idle));
     const call: Call = (locks, name, work) =>
       createOnce({ store, locks })(name, ({ signal }) => work(signal).then(() => "first"));
     const { signal, finish } = await start(call, locks, key);
@@ -188,13 +193,13 @@ onEveryEngine("close() while a callback is running", (f) => {
       expect([await f.gateway.command("GET", name), await isHeld(name)]).toEqual([value, false]);
     });
 
-    it("releases an overdue update()'s lock, but leaves a request()'s lock held for adoption", async () => {
+    it("leaves the locks of an overdue update() and request() to their adopters", async () => {
       const [key, name] = [f.name(), f.name()];
       const { locks } = f.client();
       const updating = await start(update, locks, key);
       const requesting = await start(request, locks, name);
       await locks.close();
-      expect([updating.signal.aborted, await isHeld(key), await isHeld(name)]).toEqual([true, false, true]);
+      expect([updating.signal.aborted, await isHeld(key), await isHeld(name)]).toEqual([true, true, true]);
       updating.finish();
       requesting.finish();
       await expect(updating.result).rejects.toBeInstanceOf(LockLostError);

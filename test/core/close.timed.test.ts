@@ -24,7 +24,7 @@ onEveryEngine("locks.close()", (f) => {
     void locks.request(f.name(), working);
     await vi.waitFor(() => expect(working).toHaveBeenCalled());
     network.clear();
-    await locks.close();
+    await locks.close({ until: AbortSignal.abort() });
     expect(network.requests.length).toBeLessThan(5);
     for (const lease of leases) expect(lease.signal.reason).toBeInstanceOf(LockLostError);
     expect((await Promise.all(names.map(inspect))).filter(({ held }) => held)).toEqual([]);
@@ -100,7 +100,8 @@ onEveryEngine("locks.close()", (f) => {
 
   it("rejects with unavailable within 4.5 seconds if the store doesn't respond", async () => {
     const { locks, network } = await f.warmClient();
-    await locks.acquire(f.name());
+    const lease = await locks.acquire(f.name());
+    lease.signal.addEventListener("abort", () => void lease.release().catch(() => {}));
     network.fail({ action: "hang", times: Number.POSITIVE_INFINITY });
     const started = performance.now();
     await expect(locks.close()).rejects.toMatchObject({ code: "unavailable" });

@@ -108,9 +108,9 @@ onEveryEngine("graceful shutdown in the locks guides", (f) => {
   });
 
   it.each([
-    ["after", "awaits lead before it closes the client", true],
-    ["before", "closes the client first", false],
-  ])("a standby leads %s the leader has finished if the leader %s", async (when, _, awaitsLead) => {
+    ["awaits lead before it closes the client", true],
+    ["closes the client first", false],
+  ])("a standby leads after the leader has finished if the leader %s", async (_, awaitsLead) => {
     const [locks, stop, events] = [createLocks(), new AbortController(), [] as string[]];
     const { lead } = await leader({ modules: {}, globals: { locks } });
     const leading = lead(async (signal: AbortSignal) => {
@@ -125,6 +125,6 @@ onEveryEngine("graceful shutdown in the locks guides", (f) => {
     if (awaitsLead) await leading;
     await locks.close({ until: AbortSignal.timeout(25_000) });
     await Promise.all([leading, standby]);
-    expect(events).toEqual(when === "after" ? ["finished", "standby"] : ["standby", "finished"]);
+    expect(events).toEqual(["finished", "standby"]);
   });
 });

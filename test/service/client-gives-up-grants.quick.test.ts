@@ -109,7 +109,7 @@ it.each([
     expect(await client.tryAcquire("a", options)).not.toBeNull();
     await sleep(5000);
     expect((await clientOf(service).inspect("a")).held).toBe(true);
-    await client.close();
+    await client.close({ until: AbortSignal.abort() });
     expect((await clientOf(service).inspect("a")).held).toBe(false);
   },
 );

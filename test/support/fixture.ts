@@ -145,7 +145,7 @@ function createClient(
   onAttemptFailure(() => {
     disconnect(network);
     // `close` rejects because the client can no longer release its leases.
-    locks.close().catch(() => {});
+    locks.close({ until: AbortSignal.abort() }).catch(() => {});
   });
   return { locks, events, network };
 }

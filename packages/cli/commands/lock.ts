@@ -1,6 +1,13 @@
 import { hostname } from "node:os";
 import { basename } from "node:path";
-import { type Json, type Lease, type Locks, LockTimeoutError, type Semaphore } from "@holdfast/sdk";
+import {
+  type Json,
+  type Lease,
+  type Locks,
+  LockTimeoutError,
+  type ReleaseOutcome,
+  type Semaphore,
+} from "@holdfast/sdk";
 import { MIN_TTL_MS } from "@holdfast/sdk/internal";
 import type { Command } from "commander";
 import { listenToSignals } from "../child/signal-listener.ts";
@@ -120,6 +127,8 @@ async function runUnderLock(name: string, options: LockOptions, cli: CliContext)
     options,
     async ({ locks }) => {
       const lease = await acquireLock(locks, name, options, argv, signalListener.waiting);
+      let exitCode: number;
+      let releaseOutcome: ReleaseOutcome | undefined;
       try {
         const env = {
           HOLDFAST_NAME: name,
@@ -131,10 +140,13 @@ async function runUnderLock(name: string, options: LockOptions, cli: CliContext)
           limitFlag: "--max-hold",
           summarize: (cause) => (cause === "time-limit" ? "the time limit was reached" : "the lock was lost"),
         });
-        return result.exitCode;
+        exitCode = result.exitCode;
       } finally {
-        await releaseOrWarn(lease);
+        releaseOutcome = await releaseOrWarn(lease);
       }
+      if (releaseOutcome === "lost" || releaseOutcome === "expired")
+        throw new Failure(EXIT.lost, `the lock was lost; the command exited with code ${exitCode}.`);
+      return exitCode;
     },
     signalListener.waiting,
   );
@@ -157,13 +169,14 @@ export function chooseGraceMs({ ttlMs, graceMs }: LeaseOptions): number {
 }
 
 /** Releases the lease without throwing, so the CLI exits with the command's code even if the store doesn't respond. */
-async function releaseOrWarn(lease: Lease): Promise<void> {
+async function releaseOrWarn(lease: Lease): Promise<ReleaseOutcome | undefined> {
   try {
-    await lease.release();
+    return await lease.release();
   } catch {
     printMessage(
       `the lock could not be released; it will expire within ${formatDuration(lease.expiresAt - Date.now())}.`,
     );
+    return undefined;
   }
 }
 

@@ -15,13 +15,13 @@ export interface Client extends Locks, AsyncDisposable {
    * `invalid-argument`, and watched locks become `unknown`. Call it on sign-out, and create a new client for the next
    * user.
    *
-   * Running callbacks get time to finish, until the `until` signal aborts. Leases serialized to JSON are left to their
-   * adopters. Calling it again has no effect.
+   * Lease signals abort immediately, and each holder keeps its lock until it releases it or the `until` signal aborts.
+   * Leases that were handed over are left to their adopters. Calling it again has no effect.
    */
   close(options: { readonly until?: AbortSignal | undefined }): Promise<void>;
   /**
-   * Without `until`, only callbacks whose results are stored (as with `once`) get time to finish, up to 4 seconds.
-   * `await using` calls this overload.
+   * Without `until`, holders get 4 seconds. In a browser, only callbacks whose results are stored (as with `once`) get
+   * that time, and other leases are released at once. `await using` calls this overload.
    */
   close(): Promise<void>;
 }

@@ -63,7 +63,8 @@ export interface Call {
   readonly grantingReply?: number;
 }
 
-// Nothing promises that a lease from `acquire` is released, so only its renewal keeps a canceled request running.
+// Nothing promises that a lease from `acquire` is released, so only a renewal that the caller asked for keeps a
+// canceled request running.
 const WITH_RENEWAL: readonly Phase[] = ["before the first reply"];
 const WITHOUT_RENEWAL: readonly Phase[] = ["before the first reply", "while it works"];
 
@@ -305,7 +306,7 @@ export const CALLS: Readonly<Record<string, Call>> = {
       async ({ name, waitMs }) => {
         const locks = toLocks(connection);
         await locks.acquire(name, { waitMs, renew: true });
-        await connection.work().finally(() => locks.close());
+        await connection.work().finally(() => locks.close({ until: AbortSignal.abort() }));
       },
   },
   "client.close after acquire with renew": {
@@ -316,7 +317,7 @@ export const CALLS: Readonly<Record<string, Call>> = {
       async ({ name, waitMs }) => {
         const client = createClient();
         await client.acquire(name, { waitMs, renew: true });
-        await work().finally(() => client.close());
+        await work().finally(() => client.close({ until: AbortSignal.abort() }));
       },
   },
   "client.releaseAll after acquire with renew": {

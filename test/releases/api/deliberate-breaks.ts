@@ -6,4 +6,9 @@ export interface DeliberateBreak {
   readonly edit: readonly [search: string | RegExp, replacement: string];
 }
 
-export const DELIBERATE_BREAKS: readonly DeliberateBreak[] = [];
+export const DELIBERATE_BREAKS: readonly DeliberateBreak[] = [
+  {
+    step: "`JSON.stringify(lease)` with `JSON.stringify(lease.handOver())`",
+    edit: ["JSON.stringify(lease)", "JSON.stringify(lease.handOver())"],
+  },
+];

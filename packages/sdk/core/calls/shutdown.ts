@@ -11,13 +11,13 @@ import { POST_CALLBACK_WAIT_MS } from "../store/retry.ts";
 // set. A follower is a `once` call or job that was given the lease's signal.
 //
 //   Running under the lease              Signal aborts      Released no later than
-//   nothing we can detect                immediately        immediately
+//   nothing yet, or nothing anymore      immediately        immediately
+//   the app's code, as after `acquire`   immediately        the deadline
 //   a callback, as in `request`          immediately        the deadline
 //   a follower                           immediately        the deadline
 //   a callback whose result is stored    at the deadline    CALLBACK_CLEANUP_MS after the deadline
 //
-// These rules are documented in docs/guides/locks.md and must not change. Work that doesn't fit them needs a later
-// `until`.
+// These rules are documented in docs/guides/locks.md.
 
 /**
  * The default time for work to finish. Platforms kill a process seconds after asking it to stop (5 seconds on Deno
@@ -58,7 +58,7 @@ export async function shutdown(manager: LeaseManager, until: AbortSignal | undef
 }
 
 /**
- * Gives running callbacks time to finish, then releases the remaining leases.
+ * Gives the holders time to stop, then releases the remaining leases.
  *
  * @param leases - The active leases, reread at each step.
  * @returns The deadline for awaiting the releases.
@@ -70,6 +70,7 @@ export async function endLeases(
   release: (lease: LeaseState) => unknown,
 ): Promise<GetDeadline> {
   const startedAt = clock.now();
+  const overdueNames = new Set<string>();
 
   /** Returns whether any leases remain. */
   function releaseExcept(
@@ -79,13 +80,14 @@ export async function endLeases(
     let keptAnyLease = false;
     for (const lease of [...leases]) {
       if (isTimeUp) lease.abortFollowers();
-      if (isLeftToAdopter(lease) && !shouldKeep(lease)) continue;
+      if (lease.isHandedOver && !shouldKeep(lease)) continue;
       // Abort the signal before calling `shouldKeep` below. A `once` call or job that uses this signal only adds itself
       // to `lease.followers` when the signal aborts.
       if (isTimeUp || !lease.storesResult) lease.askToStop();
       if (shouldKeep(lease)) {
         keptAnyLease = true;
       } else {
+        if (isTimeUp && lease.isInUse) for (const name of lease.terms.names) overdueNames.add(name);
         // The holder must stop relying on the lease before the release is sent.
         lease.revoke({ isClosing: true });
         release(lease);
@@ -95,7 +97,7 @@ export async function endLeases(
   }
 
   const releaseIdleLeases = () =>
-    releaseExcept((lease) => lease.openWork > 0 || lease.followers.size > 0, { isTimeUp: false });
+    releaseExcept((lease) => lease.isInUse || lease.followers.size > 0, { isTimeUp: false });
   // A running callback gets at least CALLBACK_CLEANUP_MS after it's asked to stop, even if the deadline had already
   // passed by then. That can happen when several clients are closed in sequence with the same `until`.
   const needsCleanupTime = (lease: LeaseState) =>
@@ -109,6 +111,11 @@ export async function endLeases(
   const finishedAt = clock.now();
   await waitWhile(clock, () => finishedAt + CALLBACK_CLEANUP_MS, releaseFinishedLeases);
   releaseExcept(isWriting, { isTimeUp: true });
+  if (overdueNames.size > 0)
+    console.warn(
+      `holdfast: close() reached its deadline and released these locks, although their holders may still be working: ` +
+        `${JSON.stringify([...overdueNames])}. Release each lease when its signal aborts, or pass a later "until".`,
+    );
   // Allow a round trip for the release, even if a callback ran until the deadline.
   return () => Math.max(getCallbackDeadline(), finishedAt + MAX_RELEASE_WAIT_MS);
 }
@@ -119,14 +126,6 @@ export async function waitWhile(
   condition: () => boolean,
 ): Promise<void> {
   while (clock.now() < getDeadline() && condition()) await sleep(clock, POLL_INTERVAL_MS);
-}
-
-/**
- * Whether the lease was serialized for someone else to adopt. Always false if the result of the lease's callback will
- * be stored, because such a lease is only serialized for logging.
- */
-function isLeftToAdopter(lease: LeaseState): boolean {
-  return lease.isHandedOver && !lease.storesResult;
 }
 
 /** Whether a write that also releases the lease is in flight. A separate release could reach the store before it. */

@@ -24,7 +24,7 @@ export interface CampaignOptions {
   readonly ttlMs?: number;
   /**
    * Maximum time a leader serves before the next is elected. Range: 10 (or `ttlMs`, if you set it) to
-   * 2,147,483,647 ms. Default: 86,400,000 (24 h), or `ttlMs` if that's longer.
+   * 2,147,483,647 ms. Default: no limit.
    */
   readonly maxHoldMs?: number;
 }
@@ -34,7 +34,7 @@ export interface CampaignOptions {
  * then.
  *
  * Stop leading when `signal` aborts. Send `fence` with every write, because a paused process only learns afterward that
- * it was replaced. Closing the client ends the leadership immediately, even with `until`, so finish the work first.
+ * it was replaced. Closing the client aborts `signal`, and the leader then has until `until` to resign.
  */
 export interface Leadership extends AsyncDisposable {
   /** The fencing token, a safe integer greater than every previous leader's. */
@@ -169,6 +169,8 @@ export function createElection(context: LocksContext, name: string): Election {
       const renew = maxHoldMs === undefined || { maxHoldMs };
       const campaignOptions = {
         ...parseOptions({ ...otherOptions, renew }, context.defaults, true),
+        // A limit would elect the next leader while this one is still stopping.
+        ...(maxHoldMs === undefined && { maxHoldMs: Number.POSITIVE_INFINITY }),
         // Candidates wait indefinitely in FIFO order, regardless of client defaults.
         waitMs: Number.POSITIVE_INFINITY,
         fair: true,
@@ -188,6 +190,8 @@ export function createElection(context: LocksContext, name: string): Election {
         },
         remainingMs: () => lease.remainingMs(),
         resign: () => lease.release(),
+        // Otherwise, logging would read `signal`.
+        toJSON: () => lease.toJSON(),
       };
       return makeDisposable(leadership, () => lease.dispose());
     },

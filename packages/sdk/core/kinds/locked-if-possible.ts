@@ -46,7 +46,7 @@ const MAX_DETECTION_RESTARTS = 3;
  *
  * If the database is down, full, or out of quota, this logs a warning and calls `fn` with `undefined` instead of a
  * lease. A database that's slower than `answerWithinMs` is treated as down. `fn` runs at most once, and never without a
- * lease after the call has found the lock busy.
+ * lease after the call has found the lock busy. Unlike `request`, this returns the result even if the lease was lost.
  *
  * @throws The error from `fn`, the signal's reason, and any error from `request` that isn't an outage: for example,
  * LockTimeoutError for a busy lock, `unauthorized` for an invalid token, or `unavailable` for an ordinary HTTP 429.
@@ -85,7 +85,18 @@ export async function lockedIfPossible<T>(
   checkMs("answerWithinMs", answerWithinMs, MIN_REQUEST_TIMEOUT_MS, 60_000);
   checkSignal(options.signal);
 
-  const outcome = await requestLockUnlessDown(locks, name, options, answerWithinMs, fn);
+  let finishedWork: { readonly result: T } | undefined;
+  const runAndRemember = async (lease: Lease | undefined) => {
+    finishedWork = { result: await fn(lease) };
+    return finishedWork.result;
+  };
+  const outcome = await requestLockUnlessDown(locks, name, options, answerWithinMs, runAndRemember).catch(
+    (error) => {
+      // The caller accepts duplicate work, so finished work counts even if its lease was lost.
+      if (finishedWork && hasCode(error, "lost")) return finishedWork;
+      throw error;
+    },
+  );
   if ("result" in outcome) return outcome.result;
   const messagePrefix = `lock ${JSON.stringify(name)}: `;
   console.warn(

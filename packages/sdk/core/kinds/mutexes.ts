@@ -24,7 +24,7 @@ import { type UpdateFunction, type UpdateOptions, updateValue } from "./update-v
 /** Named exclusive locks. Arguments are validated before any request is sent. */
 export interface Mutexes extends AsyncDisposable {
   /**
-   * Waits in the queue and acquires the lock.
+   * Waits in the queue and acquires the lock. Unless you set `ttlMs`, the lease renews until you release it.
    *
    * @throws LockTimeoutError if the lock stays busy for `waitMs`; HoldfastError `unavailable` if the store doesn't
    * respond in time (any lease it granted is released); the signal's reason if aborted.
@@ -42,11 +42,11 @@ export interface Mutexes extends AsyncDisposable {
    */
   tryAcquire(name: string, options?: TryAcquireOptions): Promise<Lease | null>;
   /**
-   * Acquires the lock, runs `fn` while renewing the lease, and releases the lock when `fn` settles. Returns the result
-   * of `fn` even if the lease was lost: `lease.signal` notifies `fn`, and the fencing token protects its writes.
+   * Acquires the lock, runs `fn` while renewing the lease, and releases the lock when `fn` settles.
    *
-   * @throws The error from `fn`, after releasing the lock. Before `fn` runs: LockTimeoutError if the lock stays busy
-   * for `waitMs`; HoldfastError `unavailable` if the store doesn't respond in time; the signal's reason if aborted.
+   * @throws The error from `fn`, after releasing the lock. LockLostError, with the `result` of `fn`, if the lease was
+   * lost before `fn` finished. Before `fn` runs: LockTimeoutError if the lock stays busy for `waitMs`; HoldfastError
+   * `unavailable` if the store doesn't respond in time; the signal's reason if aborted.
    * @example
    * ```ts
    * const total = await locks.request("invoice:42", async (lease) => charge(lease.fence));
@@ -74,13 +74,13 @@ export interface Mutexes extends AsyncDisposable {
    * later calls reject with `invalid-argument`, and lease signals abort with a `LockLostError` (`taken`). Calling it
    * again has no additional effect.
    *
-   * A running callback keeps its lock until the `until` signal aborts. Lease signals abort immediately, except in
-   * `update` and `transaction`, where they abort with `until`. Those callbacks then get half a second to clean up, but
-   * their results aren't written. A lease without a callback, such as one from `acquire` or a leadership, doesn't wait
-   * for `until`, so finish its work first.
+   * Each holder keeps its lock until it releases it or the `until` signal aborts. A warning then names the locks that
+   * were still held. Pass `AbortSignal.abort()` to release them at once.
    *
-   * If a lease was serialized to JSON and has no running callback, this client stops renewing it and leaves it to its
-   * adopter.
+   * Lease signals abort immediately, except in `update` and `transaction`, where they abort with `until`. Those
+   * callbacks then get half a second to clean up, but their results aren't written.
+   *
+   * If a lease was handed over and has no running callback, this client stops renewing it and leaves it to its adopter.
    *
    * @throws HoldfastError `unavailable` if a lease can't be released by the deadline, less than a second after `until`
    * aborts. The lease is left to expire.

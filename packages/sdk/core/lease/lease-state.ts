@@ -42,6 +42,13 @@ export class LeaseState {
   /** Set by `lease.handOver()`. Another process may then rely on it. Unrelated to `handover.lua`. */
   isHandedOver = false;
   /**
+   * Whether the lease renews only because its caller chose no TTL. Nothing guarantees that such a lease is released, so
+   * its renewal doesn't keep a serverless request running.
+   */
+  isRenewalImplicit = false;
+  /** Whether the app releases the lease itself, as after `acquire`, so it may be working under it at any time. */
+  isHeldByCaller = false;
+  /**
    * False for an adopted read/write lease until the store responds, because it may have been converted since
    * serialization.
    */
@@ -70,7 +77,7 @@ export class LeaseState {
    */
   readonly followers: Set<() => void> = new Set();
   /** The renewal limit. `isReached` means the latest extension lasts until that limit. */
-  maxHold: { readonly deadline: Deadline; isReached: boolean } | undefined;
+  maxHold: { deadline: Deadline; isReached: boolean } | undefined;
 
   readonly #clock: Clock;
   readonly #emit: Emit;
@@ -137,6 +144,16 @@ export class LeaseState {
     return this.isHandedOver || this.#origin === "adopted";
   }
 
+  /** A handover leaves an implicit renewal to the adopter, except while a callback is running under the lease. */
+  get isRenewalPaused(): boolean {
+    return this.isRenewalImplicit && this.isHandedOver && this.openWork === 0;
+  }
+
+  /** Whether this process may be working under the lease. */
+  get isInUse(): boolean {
+    return this.openWork > 0 || (this.isHeldByCaller && !this.isHandedOver);
+  }
+
   /** True if the mode is unknown, or if this is a write lease that another process also has and may have downgraded. */
   get needsModeCheck(): boolean {
     if (!this.isModeKnown) return true;
@@ -187,6 +204,13 @@ export class LeaseState {
   allowedTtlMs(ttlMs: number): number {
     if (!this.maxHold) return ttlMs;
     return Math.max(Math.min(ttlMs, Math.floor(msUntil(this.#clock, this.maxHold.deadline))), 1);
+  }
+
+  /** A holder that extends its lease isn't hung, so a limit that it didn't choose counts from the extension. */
+  restartImplicitMaxHold(): void {
+    if (!this.isRenewalImplicit || !this.maxHold) return;
+    this.maxHold.deadline = { ...this.maxHold.deadline, from: instant(this.#clock) };
+    this.maxHold.isReached = false;
   }
 
   /** Runs an operation after the earlier ones have settled, so that a late reply cannot undo a later change. */
@@ -255,6 +279,7 @@ export class LeaseState {
   /** Records that only `followers` still need the lease. `close()` releases it after they finish. */
   leaveToClose(): void {
     this.openWork = 0;
+    this.isHeldByCaller = false;
     this.isHandedOver = false;
   }
 

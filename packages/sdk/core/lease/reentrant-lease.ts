@@ -137,7 +137,10 @@ class NestedLease implements Lease {
   }
 
   async dispose(): Promise<void> {
+    // An explicit release has already reported the outcome.
+    if (this.#releaseOutcome) return;
     await this.release();
+    this.#lease.disposeNested();
   }
 
   handOver(): LeaseJSON {

@@ -43,7 +43,8 @@ export class Renewal {
   }
 
   dueInMs(): number {
-    if (this.#isRenewalRequested || this.#maxHoldLimit.isReached) return Number.POSITIVE_INFINITY;
+    if (this.#isRenewalRequested || this.#maxHoldLimit.isReached || this.lease.isRenewalPaused)
+      return Number.POSITIVE_INFINITY;
     // Renew an adopted lease immediately, because it may be about to expire.
     if (!this.lease.isConfirmed) return 0;
     return this.lease.leftMs() - this.leaseDurationMs * RENEW_AT_REMAINING_FRACTION;
