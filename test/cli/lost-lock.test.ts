@@ -64,6 +64,17 @@ onRealEngine("holdfast lock when the lock is lost", (fixture) => {
     expect((await run("--max-hold", "2s", "--ttl", "30s")).err).toContain("--max-hold must be");
   });
 
+  it("exits with code 75 if only the release reveals that the lock was lost", async () => {
+    const name = fixture.name();
+    const held = cli.start(["lock", name, "--ttl", "10m", "--", "sh", "-c", "echo ready; cat"]);
+    await held.waitForOutput("ready");
+    await fixture.client().locks.forceRelease(name);
+    held.child.stdin?.end();
+    const { code, err } = await held.ended;
+    expect(code).toBe(LOST);
+    expect(err).toContain("the lock was lost; the command exited with code 0.");
+  });
+
   it("keeps the command's exit code if the release gets no response, and prints when the lock will expire", async () => {
     const name = fixture.name();
     const held = cli.start(["lock", name, "--ttl", "5s", "--", "sh", "-c", "echo ready; cat; exit 4"]);

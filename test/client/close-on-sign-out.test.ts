@@ -35,11 +35,15 @@ it.each([
     expect(watched).toMatchObject([{ holder: { user: "bob" } }]);
   }, AT_ONCE);
 
+  // A browser's `close()` doesn't wait for holders.
+  vi.stubGlobal("importScripts", () => {});
   const closed = ann.close();
   await null;
+  vi.unstubAllGlobals();
   expect(lease.signal.aborted).toBe(true);
   expect(hook.getSnapshot().holder).toBeUndefined();
   expect(watched).toMatchObject([{ status: "unknown", holders: [], waiters: [] }]);
+  expect(lease.remainingMs()).toBe(0);
   await closed;
   expect((await service.directLocks.inspect(own)).holders).toEqual([]);
   expect((await service.directLocks.inspect(awaited)).waiting).toBe(0);

@@ -27,8 +27,10 @@ const WRITING: Record<string, Call> = {
 const RUNNING: Record<string, Call> = {
   ...WRITING,
   request: (locks, name, work) => locks.request(name, ({ signal }) => work(signal)),
-  "a nested request": async (locks, name, work) =>
-    locks.request(name, { within: await locks.acquire(name) }, ({ signal }) => work(signal)),
+  "a nested request": async (locks, name, work) => {
+    const outer = await locks.acquire(name);
+    await locks.request(name, { within: outer }, ({ signal }) => work(signal)).finally(() => outer.release());
+  },
   "a web lock": (locks, name, work) =>
     createLockManager(locks)
       .request(name, (lock) => work(lock.signal))

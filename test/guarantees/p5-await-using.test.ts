@@ -19,7 +19,7 @@ onEveryEngine("P5 losing a lease inside an `await using` block", (f) => {
     expect(error).toMatchObject({ lock: name, reason: "expired" });
   });
 
-  it("does not throw if an abort listener was told of the loss, however long the block takes to stop", async () => {
+  it("throws if only an abort listener was told of the loss, because the block may have ignored it", async () => {
     const onAbort = vi.fn();
     const clock = manualClock();
     const { locks } = f.client({ clock });
@@ -29,7 +29,7 @@ onEveryEngine("P5 losing a lease inside an `await using` block", (f) => {
       await clock.advance(11_000);
     });
     expect(onAbort).toHaveBeenCalledOnce();
-    expect(error).toBeUndefined();
+    expect(error).toBeInstanceOf(LockLostError);
   });
 
   it('throws a "lost" error at the end of the block if another client stole the lock', async () => {
@@ -73,7 +73,7 @@ onEveryEngine("P5 losing a lease inside an `await using` block", (f) => {
     }
   });
 
-  it('does not throw if release() already returned "lost", or if the lock is held through request()', async () => {
+  it('does not throw if release() already returned "lost"', async () => {
     const { locks } = f.client();
     const name = f.name();
     const steal = () => f.client().locks.forceRelease(name);
@@ -83,7 +83,6 @@ onEveryEngine("P5 losing a lease inside an `await using` block", (f) => {
       return await lease.release();
     };
     expect(await block()).toBe("lost");
-    expect(await locks.request(name, steal)).toBe(true);
   });
 
   it("does not throw if the release request gets no reply", async () => {

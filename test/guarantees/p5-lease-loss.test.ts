@@ -117,7 +117,7 @@ onEveryEngine("P5 reporting a lost lease", (fixture) => {
 
   const own = new Error("own");
   it.each<[what: string, work: (loss: LockLostError) => unknown, outcome: object]>([
-    ["resolves with the callback's result", () => 42, { value: 42 }],
+    ["rejects with the callback's result in the error", () => 42, { reason: { code: "lost", result: 42 } }],
     [
       "rejects with LockLostError when the callback throws a copy of that error, as workerd's fetch does",
       ({ name, message, code }) => Promise.reject(Object.assign(new Error(message), { name, code })),

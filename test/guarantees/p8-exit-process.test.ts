@@ -57,6 +57,7 @@ onRealEngine("P8 a process that uses locks", (f) => {
       await locks.acquire(name, { waitMs: 200 }).catch(() => {});
       await lease.release();`,
       "await locks.election(name).campaign();",
+      "await locks.acquire(name);",
       `await locks.acquire(name, { ttlMs: 3000, renew: true });
       await new Promise((resolve) => setTimeout(resolve, 1500));`,
     );

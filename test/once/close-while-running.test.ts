@@ -108,17 +108,18 @@ onEveryEngine("close()", (f) => {
     );
 
     it.each(Object.entries(RUNS))(
-      "aborts %s at the deadline, even if the lease was serialized for logging",
+      "aborts %s at the deadline, even if the lease was handed over",
       async (_, run) => {
         const [locks, begun] = [createLocks({ store: store() }), Promise.withResolvers<AbortSignal>()];
-        const ended = locks.request(f.name(), (lease) => {
-          JSON.stringify(lease);
+        const request = locks.request(f.name(), (lease) => {
+          lease.handOver();
           const work: Work = ({ signal }) => {
             begun.resolve(signal);
             return aborted(signal);
           };
-          return run(f.name(), work, lease.signal).catch((error: unknown) => error);
+          return run(f.name(), work, lease.signal);
         });
+        const ended = request.catch((error: unknown) => error);
         const signal = await begun.promise;
         await locks.close();
         expect([signal.aborted, await ended]).toEqual([true, expect.any(LockLostError)]);

@@ -98,7 +98,7 @@ it.each([
         const response = await service.fetch(request);
         if (isDown) return dropRequest();
         if (request.url.endsWith("/withdraw")) return sleep(delayMs / 2).then(() => response);
-        await sleep(delayMs);
+        if (!isAdopted) await sleep(delayMs);
         isAdopted = true;
         return response;
       },

@@ -105,6 +105,17 @@ onEveryEngine("a lease that's lost before its work finishes", (f) => {
     await expect(block()).rejects.toBeInstanceOf(LockLostError);
   });
 
+  it("isn't assumed if the lease runs out while the release is under way", async () => {
+    const [{ locks, network }, name] = [await f.warmClient(), f.name()];
+    const work = async () => {
+      await sleep(900);
+      network.fail({ action: "delay-request", delayMs: 500 });
+      void f.client().locks.acquire(name, SHORT);
+      return RESULT;
+    };
+    expect(await locks.request(name, SHORT, work)).toBe(RESULT);
+  });
+
   it("isn't assumed if the release fails in an outage", async () => {
     const { locks, network } = f.client();
     const work = () => {

@@ -57,7 +57,7 @@ function scheduleRenewals(transport: Transport, lease: LeaseState): () => void {
   const leasesToExtend = names.map((name) => ({ name, owner: claim.owner, attemptId: claim.attempt, ttlMs }));
   const [firstBatch, ...extraBatches] = extendCalls(leasesToExtend);
   const request = firstBatch && transport.prepare(firstBatch.call);
-  if (!request || extraBatches.length > 0 || !lease.isConfirmed) return () => {};
+  if (!request || extraBatches.length > 0 || !lease.isConfirmed || lease.isRenewalPaused) return () => {};
 
   const scheduledAt = instant(pageClock);
   const remainingHoldMs = lease.maxHold
