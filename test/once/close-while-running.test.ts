@@ -111,7 +111,7 @@ onEveryEngine("close()", (f) => {
       "aborts %s at the deadline, even if the lease was handed over",
       async (_, run) => {
         const [locks, begun] = [createLocks({ store: store() }), Promise.withResolvers<AbortSignal>()];
-        const request = locks.request(f.name(), (lease) => {
+        const request = locks.request<unknown>(f.name(), (lease) => {
           lease.handOver();
           const work: Work = ({ signal }) => {
             begun.resolve(signal);

@@ -104,8 +104,8 @@ function findWebhookProblem({ url: urlText, kind = "signed", secret }: AlertWebh
 const SECRET_PREFIX = "whsec_";
 
 /**
- * Returns a secret's HMAC keys. A secret without the `whsec_` prefix can have two: its raw bytes, which earlier
- * versions of this service used, and its base64-decoded bytes, which Standard Webhooks always uses.
+ * Returns a secret's HMAC keys. A secret without the `whsec_` prefix can have two, because receivers differ: some
+ * use its raw bytes, and Standard Webhooks libraries always decode it as base64.
  */
 export function signingKeys(secret: string): Uint8Array<ArrayBuffer>[] {
   const base64Secret = secret.startsWith(SECRET_PREFIX) ? secret.slice(SECRET_PREFIX.length) : secret;
