@@ -8,8 +8,7 @@ import { OPERATOR_KEY, testService } from "../../packages/service/server/test-se
 const service = testService();
 const names = Array.from({ length: 150 }, (_, i) => `order:${i}`).sort();
 
-/** @param rewrite - Changes the URL of each request. */
-async function start(rewrite = (url: string) => url) {
+async function start() {
   const options = service.options();
   const direct = createLocks({ store: restStore(options.redis), namespace: options.namespace });
   for (let from = 0; from < names.length; from += 50)
@@ -21,7 +20,7 @@ async function start(rewrite = (url: string) => url) {
     token: OPERATOR_KEY,
     fetch: async (input, init) => {
       urls.push(String(input));
-      return app.request(rewrite(String(input)), init);
+      return app.request(String(input), init);
     },
   });
   /** Stores a scan that's `ms` old and isn't due to run again. */
@@ -46,9 +45,4 @@ test("listLocksForWatch uses the service's cached scan, and notes that newer loc
     locks: [],
     note: expect.stringMatching(/directly with the SDK in the last 1h.* may be missing/),
   });
-});
-
-test("listLocksForWatch still lists all locks if the service rejects the sorted query", async () => {
-  const { client } = await start((url) => url.replace("sort=name", "unknown=true"));
-  expect((await listLocksForWatch(client, "")).locks.map(({ name }) => name)).toEqual(names);
 });

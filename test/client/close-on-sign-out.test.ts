@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { isHeldBy, type WatchedLock, watchLocks } from "../../packages/sdk/client/index.ts";
 import { UseLockStore } from "../../packages/sdk/client/react/use-lock-external-store.ts";
+import { closeAsInBrowser } from "./close-as-in-browser.ts";
 import { ISSUER, signToken } from "./sign-jwt.ts";
 import { type RunningService, startService } from "./start-lock-service.ts";
 
@@ -35,11 +36,8 @@ it.each([
     expect(watched).toMatchObject([{ holder: { user: "bob" } }]);
   }, AT_ONCE);
 
-  // A browser's `close()` doesn't wait for holders.
-  vi.stubGlobal("importScripts", () => {});
-  const closed = ann.close();
+  const closed = closeAsInBrowser(ann);
   await null;
-  vi.unstubAllGlobals();
   expect(lease.signal.aborted).toBe(true);
   expect(hook.getSnapshot().holder).toBeUndefined();
   expect(watched).toMatchObject([{ status: "unknown", holders: [], waiters: [] }]);
