@@ -66,21 +66,17 @@ async function withDocumentedAcl(redisUrl: string): Promise<Record<string, strin
 
 clearBeforeRetry(() => gateway);
 
-it("holdfast serve uses UPSTASH_REDIS_URL if HOLDFAST_API_KEY is set, and in-memory storage otherwise", async () => {
+it("holdfast serve uses UPSTASH_REDIS_URL and UPSTASH_REDIS_TOKEN", async () => {
   const env = { UPSTASH_REDIS_URL: gateway.url, UPSTASH_REDIS_TOKEN: TOKEN };
-  const [withKey, withoutKey] = [serve({ ...env, HOLDFAST_API_KEY: KEY }), serve(env)];
-  await call(`${await ready(withKey)}/v1/locks/short-names/acquire`, KEY, {});
+  const service = serve({ ...env, HOLDFAST_API_KEY: KEY });
+  await call(`${await ready(service)}/v1/locks/short-names/acquire`, KEY, {});
   expect(await createLocks({ env }).inspect("short-names")).toMatchObject({ held: true });
-  await ready(withoutKey);
-  expect(withoutKey.err()).toContain("Locks are stored in memory");
-  for (const service of [withKey, withoutKey]) {
-    service.child.kill("SIGTERM");
-    await service.ended;
-  }
+  service.child.kill("SIGTERM");
+  await service.ended;
 });
 
-it("holdfast serve with no database generates an API key, starts in under 2 s of CPU time, and leaves no processes behind", async () => {
-  const service = serve();
+it("holdfast serve --memory generates an API key, starts in under 2 s of CPU time, and leaves no processes behind", async () => {
+  const service = serve({}, ["--memory"]);
   const url = await ready(service);
   const engines = listDescendants(service.pid);
   // CPU time is independent of machine load.
@@ -211,6 +207,19 @@ describe("holdfast serve receiving a slow 10 MB upload", () => {
 describe("holdfast serve with invalid settings", () => {
   const unused = async () => ({ HOLDFAST_REDIS_URL: `redis://127.0.0.1:${await freePort()}` });
   it.each<[string, () => Record<string, string> | Promise<Record<string, string>>, number, string]>([
+    ["no database is set", () => ({}), 78, "pass --memory"],
+    [
+      "the database's variables are misspelled",
+      () => ({ UPSTASH_REST_URL: gateway.url, UPSTASH_REST_TOKEN: TOKEN, HOLDFAST_API_KEY: KEY }),
+      78,
+      "No database is configured",
+    ],
+    [
+      "UPSTASH_REDIS_URL is set without HOLDFAST_API_KEY",
+      () => ({ UPSTASH_REDIS_URL: gateway.url, UPSTASH_REDIS_TOKEN: TOKEN }),
+      78,
+      "HOLDFAST_API_KEY",
+    ],
     [
       "a persistent database is set without HOLDFAST_API_KEY",
       () => ({ ...overRest(), HOLDFAST_API_KEY: "" }),
@@ -225,7 +234,7 @@ describe("holdfast serve with invalid settings", () => {
     ],
     [
       "HOLDFAST_HISTORY has an invalid value",
-      () => ({ HOLDFAST_HISTORY: "never" }),
+      () => ({ ...overRest(), HOLDFAST_HISTORY: "never" }),
       78,
       "HOLDFAST_HISTORY must be on or off",
     ],
@@ -238,5 +247,17 @@ describe("holdfast serve with invalid settings", () => {
     expect(ended.err).toContain(text);
     expect(ended).toMatchObject({ code, out: "" });
     expect(ended.err).not.toContain(" at ");
+  });
+
+  it.each<[string, () => Record<string, string>]>([
+    ["UPSTASH_REDIS_REST_URL", overRest],
+    ["KV_REST_API_URL", () => ({ KV_REST_API_URL: gateway.url, KV_REST_API_TOKEN: TOKEN })],
+    ["HOLDFAST_REDIS_URL", () => ({ HOLDFAST_REDIS_URL: `redis://:${TOKEN}@127.0.0.1:${gateway.port}` })],
+    ["HOLDFAST_NODES", () => ({ HOLDFAST_NODES: JSON.stringify([{ url: gateway.url, token: TOKEN }]) })],
+  ])("exits with code 78 if --memory is combined with %s", async (variable, env) => {
+    const ended = await cli.run(["serve", "--memory", "--port", "0"], { env: env() });
+    expect(ended).toMatchObject({ code: 78, out: "" });
+    expect(ended.err).toContain(`--memory can't be used with a database, but ${variable} is set`);
+    expect(ended.err).not.toContain(TOKEN);
   });
 });

@@ -1,6 +1,7 @@
 import { randomBytes } from "node:crypto";
 import { once } from "node:events";
 import { setFlagsFromString } from "node:v8";
+import { findDatabase } from "@holdfast/sdk/internal";
 import { type Command, InvalidArgumentError } from "commander";
 import { listenToSignals } from "../child/signal-listener.ts";
 import { type ConnectOptions, resolveDatabase } from "../connect.ts";
@@ -15,24 +16,31 @@ import { findDatabaseWarning } from "./database-warning.ts";
 interface ServeOptions extends ConnectOptions {
   readonly port?: number;
   readonly host: string;
+  readonly memory?: boolean;
 }
 
 const DEFAULT_PORT = 8787;
 const parsePort = integerParser(0, 65_535);
 
-const HELP_TEXT = `
-Choose the database with these environment variables (see docs/reference/service.md for all settings):
+const DATABASE_VARIABLES = `\
   UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN   Redis over REST
   HOLDFAST_REDIS_URL                                    Redis over TCP (redis:// or rediss://)
   KV_REST_API_URL and KV_REST_API_TOKEN                 Redis over REST (Vercel's variable names)
-  UPSTASH_REDIS_URL and UPSTASH_REDIS_TOKEN             Redis over REST (only if HOLDFAST_API_KEY is set)
-  none of these                                         in-memory store for development (data is lost on exit)
+  UPSTASH_REDIS_URL and UPSTASH_REDIS_TOKEN             Redis over REST (only if the URL starts with https://)`;
+
+const NO_DATABASE_MESSAGE = `No database is configured. Set one of the following in the environment or in a file (--connection):
+${DATABASE_VARIABLES}
+For development, pass --memory instead. Locks are then lost on exit and aren't shared with other instances.`;
+
+const HELP_TEXT = `
+Choose the database with these environment variables (see docs/reference/service.md for all settings):
+${DATABASE_VARIABLES}
 
 On SIGTERM or Ctrl-C, the server tells clients that are waiting for a lock to continue on another instance, finishes
 all other requests, and exits within 10 seconds.
 
 Examples:
-  holdfast serve
+  holdfast serve --memory
   holdfast serve --connection .dev.vars --port 8080
   HOLDFAST_REDIS_URL=redis://127.0.0.1 HOLDFAST_API_KEY=$(openssl rand -base64 32) holdfast serve
 `;
@@ -47,6 +55,7 @@ export function serveCommand(parent: Command): void {
       parsePort,
     )
     .option("--host <address>", "listen address, or 0.0.0.0 for all interfaces", "127.0.0.1")
+    .option("--memory", "keep locks in memory instead of a database, for development")
     .addHelpText("after", HELP_TEXT);
   addConnectionOptions(command).action(async (options: ServeOptions) => {
     using signalListener = listenToSignals();
@@ -55,17 +64,17 @@ export function serveCommand(parent: Command): void {
 }
 
 async function serve(
-  { connection, namespace, ...options }: ServeOptions,
+  { connection, namespace, memory: isInMemory = false, ...options }: ServeOptions,
   stopSignal: AbortSignal,
 ): Promise<void> {
   const env = loadEnvironment(connection);
   // Bypass the proxy for loopback addresses, because the service's own gateway runs on this machine.
   useProxy(env, true);
   const listenOptions = { host: options.host, port: options.port ?? portFromEnv(env) };
-  // If no API key is set, ignore `UPSTASH_REDIS_URL` and use the memory store.
-  // The service would fail at startup if it used that database without an API key.
-  const { rest, redis } = resolveDatabase(env.HOLDFAST_API_KEY ? env : { ...env, UPSTASH_REDIS_URL: "" });
-  const isInMemory = !rest && !redis;
+  const { rest, redis } = resolveDatabase(env);
+  if (isInMemory) checkNoDatabase(env);
+  // Falling back to memory would let two healthy instances with a misspelled variable grant the same lock.
+  else if (!rest && !redis) throw new Failure(EXIT.config, NO_DATABASE_MESSAGE);
   if (redis) checkRedisUrl(redis);
   // Keeping V8's young generation heap small cuts memory use by a third, which matters in small containers.
   setFlagsFromString("--semi-space-growth-factor=1");
@@ -105,6 +114,18 @@ async function serve(
   } finally {
     await database.close();
   }
+}
+
+/** With both `--memory` and a database, either choice could leave the service's locks somewhere unintended. */
+function checkNoDatabase(env: Environment): void {
+  const variable =
+    ["HOLDFAST_REDIS_URL", "HOLDFAST_NODES"].find((name) => env[name]) ?? findDatabase(env)?.names.url;
+  if (variable)
+    throw new Failure(
+      EXIT.config,
+      `--memory can't be used with a database, but ${variable} is set. Remove --memory to use the database, or ` +
+        "unset its variables.",
+    );
 }
 
 function portFromEnv({ PORT }: Environment): number {

@@ -30,8 +30,9 @@ it("the Dockerfile's steps build a service that passes its health check and exit
   const env = { ...userEnvironment(), ...Object.fromEntries(given), PORT: `${await freePort()}` };
   const healthy = () => execute("sh", ["-c", last("HEALTHCHECK").replace(/^.*?CMD /, "")], { env });
   await expect(healthy()).rejects.toThrow();
-  const [file = "", ...args] = JSON.parse(last("CMD"));
-  const service = spawn(file, args, { cwd, env, stdio: "ignore" });
+  const [file = "", ...args] = JSON.parse(last("ENTRYPOINT"));
+  await expect(execute(file, args, { cwd, env })).rejects.toThrow("No database is configured");
+  const service = spawn(file, [...args, "--memory"], { cwd, env, stdio: "ignore" });
   const closed = once(service, "close");
   try {
     await vi.waitFor(healthy, { timeout: 60_000, interval: 50 });
@@ -72,7 +73,7 @@ function toShell([instruction, rest]: [string, string]): string {
     case "USER":
     case "EXPOSE":
     case "HEALTHCHECK":
-    case "CMD":
+    case "ENTRYPOINT":
       return "";
     default:
       throw new Error(`unsupported instruction ${instruction}`);
