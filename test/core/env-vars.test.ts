@@ -166,24 +166,6 @@ onEveryEngine("configuration from environment variables", (f) => {
     }
     f.gateway.faults.clear();
   });
-
-  it("a client ignores HOLDFAST_NAMESPACE if its database URL is set in code", async () => {
-    setVariables({ HOLDFAST_NAMESPACE: "shop" });
-    const name = f.name();
-    expect(await createLocks({ store: store() }).request(name, () => isHeld("holdfast", name))).toBe(true);
-  });
-});
-
-it("a client with an explicit store warns once that HOLDFAST_NAMESPACE is ignored", () => {
-  setVariables({ HOLDFAST_NAMESPACE: "shop" });
-  const store = restStore({ url: "http://127.0.0.1:1", token: "t" });
-  createOnce({ store, namespace: "holdfast" });
-  expect(warn).not.toHaveBeenCalled();
-  createOnce({ store });
-  createOnce({ store });
-  expect(warn.mock.calls).toEqual([
-    [expect.stringMatching(/HOLDFAST_NAMESPACE is ignored.*namespace option/)],
-  ]);
 });
 
 describe("errors for misconfigured environment variables", () => {

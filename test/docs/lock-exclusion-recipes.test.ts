@@ -42,7 +42,7 @@ onEveryEngine("exclusion in the locks guides", (f) => {
     vi.stubEnv("HOLDFAST_NAMESPACE", "staging");
     const isHeld: boolean[] = [];
     async function work() {
-      for (const locks of [createLocks(), f.client().locks])
+      for (const locks of [createLocks(), createLocks({ namespace: "holdfast" })])
         isHeld.push((await locks.inspect("invoice:42")).held);
     }
     await upstashLock({ modules: {}, globals: { work } });

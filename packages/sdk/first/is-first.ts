@@ -1,6 +1,7 @@
 import { MIN_TTL_MS } from "../core/argument-limits.ts";
 import { invalid } from "../core/errors.ts";
 import { randomToken } from "../core/random-token.ts";
+import { withNamespaceCheck } from "../core/store/check-namespace-variable.ts";
 import { chooseStore, STORE_OPTION_NAMES, type StoreOption } from "../core/store/choose-store.ts";
 import { chooseNamespace } from "../core/store/namespace.ts";
 import { defaultClock } from "../core/store/shared-clock.ts";
@@ -22,7 +23,7 @@ export interface IsFirstOptions extends StoreOption {
   /**
    * Isolates applications that share a database. Must be 1 to 64 characters from A-Z a-z 0-9 _ . : - . Default: the
    * `HOLDFAST_NAMESPACE` environment variable if the database is also configured through the environment, otherwise
-   * `holdfast`.
+   * `holdfast`. The call rejects with `invalid-argument` if that default would ignore the variable.
    */
   readonly namespace?: string | undefined;
   /** Aborts the call, rejecting with the signal's reason. A request already sent may still claim the key. */
@@ -62,8 +63,10 @@ export async function isFirst(key: string, options: IsFirstOptions): Promise<boo
   checkKeepsValues("isFirst", chosenStore);
   const forMs = checkMs("forMs", options.forMs, MIN_TTL_MS, TASK_LIMITS.keepForMs.max);
   const signal = checkSignal(options.signal);
-  const store = options.store ?? reuseDefaultStore(chosenStore, options.env);
-  const namespace = chooseNamespace("isFirst", store, options.namespace).current();
+  const store = options.store
+    ? withNamespaceCheck("isFirst", options.store, options.namespace)
+    : reuseDefaultStore(chosenStore, options.env);
+  const namespace = chooseNamespace(store, options.namespace).current();
 
   signal?.throwIfAborted();
   const request = { key, callId: randomToken(defaultClock(store)), forMs };

@@ -1,4 +1,5 @@
 import { invalid } from "../core/errors.ts";
+import { withNamespaceCheck } from "../core/store/check-namespace-variable.ts";
 import type { Store } from "../core/store/store.ts";
 import { wrongClient } from "../core/store/wrong-redis-client-error.ts";
 
@@ -78,15 +79,17 @@ export function createClientResolver<Args extends readonly unknown[], T>(
 
   return (args, platformContext) => {
     const storeOptions = resolveStoreOptions(args, platformContext);
-    if (platformContext.waitUntil)
-      return createClient(apiName, {
-        ...storeOptions,
-        waitUntil: platformContext.waitUntil,
+    const create = (platformOptions?: Pick<ClientOptions, "waitUntil">): T =>
+      createClient(apiName, {
+        ...(storeOptions.store
+          ? { store: withNamespaceCheck(apiName, storeOptions.store, namespace, platformContext.env) }
+          : storeOptions),
+        ...platformOptions,
         ...commonOptions,
       });
+    if (platformContext.waitUntil) return create({ waitUntil: platformContext.waitUntil });
     const cacheKey = storeOptions.store ?? storeOptions.env ?? options;
-    const client =
-      sharedClients.get(cacheKey) ?? createClient(apiName, { ...storeOptions, ...commonOptions });
+    const client = sharedClients.get(cacheKey) ?? create();
     sharedClients.set(cacheKey, client);
     return client;
   };

@@ -4,6 +4,7 @@ import { invalid } from "../core/errors.ts";
 import { createEmitter, type Emit, notify } from "../core/events.ts";
 import { type Clock, type LockEvent, type Locks, type Store, systemClock } from "../core/index.ts";
 import { createTaskMutexes, type TaskMutexes } from "../core/kinds/mutexes.ts";
+import { withNamespaceCheck } from "../core/store/check-namespace-variable.ts";
 import { chooseStore, STORE_OPTION_NAMES, type StoreOption } from "../core/store/choose-store.ts";
 import { chooseNamespace, type NamespaceProvider } from "../core/store/namespace.ts";
 import { defaultClock } from "../core/store/shared-clock.ts";
@@ -68,7 +69,7 @@ export interface StoreContextOptions extends CronClientOptions, StoreOption {
   /**
    * Isolates apps that share a database. Must be 1 to 64 characters from A-Z a-z 0-9 _ . : - . Default: the
    * `HOLDFAST_NAMESPACE` environment variable if the database is also configured from the environment, otherwise
-   * `holdfast`.
+   * `holdfast`. Calls reject with `invalid-argument` if that default would ignore the variable.
    */
   readonly namespace?: string | undefined;
   /** A locks client with the same store and namespace, to share its event stream. Default: a new client. */
@@ -107,7 +108,7 @@ export function createStoreContext<Commands extends TaskCommands>(
   options: StoreContextOptions,
   createCommands: (store: Store, namespace: string, locks?: InspectsLocks) => Commands,
 ): RunsClientContext<Commands> {
-  const store = chooseStore(apiName, options);
+  const store = withNamespaceCheck(apiName, chooseStore(apiName, options), options.namespace);
   const {
     store: _store,
     env: _env,
@@ -125,7 +126,7 @@ export function createStoreContext<Commands extends TaskCommands>(
   // Without `store`, records would go to the default store, which may not be the database that `locks` uses.
   if (locks !== undefined && !("store" in options))
     throw invalid(`${apiName}: if you set "locks", set "store" to the store it uses.`);
-  const namespace = chooseNamespace(apiName, store, namespaceOption);
+  const namespace = chooseNamespace(store, namespaceOption);
   const commands = namespace.bind((namespaceName) => createCommands(store, namespaceName, locks));
   if (locks !== undefined) return createContext(apiName, { commands, locks }, clientOptions);
   const { host: _, ...lockOptions } = clientOptions;

@@ -33,7 +33,7 @@ export interface LockCreateConfig {
   readonly id: string;
   /**
    * Locks from `createLocks`, an `@upstash/redis` client, its URL and token, or a store. Pass locks to set a namespace
-   * or `waitUntil`. With an `@upstash/redis` client or a URL, `HOLDFAST_NAMESPACE` is ignored.
+   * or `waitUntil`. With an `@upstash/redis` client or a URL, calls reject if `HOLDFAST_NAMESPACE` is set.
    */
   readonly redis: LockSource;
   /** How long the lock is held unless extended. Range: 10 to 86,400,000 ms. Default: 10,000. */

@@ -12,6 +12,7 @@ import type { WaitContext } from "../queue/wait-context.ts";
 import { WakeUpStream } from "../queue/wake-up-stream.ts";
 import { randomToken } from "../random-token.ts";
 import { captureAsyncContext, isWorkerd, perRequest } from "../request-scope.ts";
+import { withNamespaceCheck } from "../store/check-namespace-variable.ts";
 import { chooseStore, STORE_OPTION_NAMES, type StoreOption } from "../store/choose-store.ts";
 import { chooseNamespace } from "../store/namespace.ts";
 import { defaultClock } from "../store/shared-clock.ts";
@@ -41,7 +42,7 @@ export interface LocksOptions extends ClientOptions, StoreOption {
   /**
    * Isolates applications that share a database. Must be 1 to 64 characters from A-Z a-z 0-9 _ . : - . Default: the
    * `HOLDFAST_NAMESPACE` environment variable if the database is also configured through the environment, otherwise
-   * `holdfast`.
+   * `holdfast`. Calls reject with `invalid-argument` if that default would ignore the variable.
    */
   readonly namespace?: string | undefined;
 }
@@ -132,9 +133,9 @@ export function connectToStore<Commands extends LeaseCommands>(
   options: LocksOptions,
   createCommands: (store: Store, namespace: string, emit: Emit) => Commands,
 ): Connection<Commands> {
-  const store = chooseStore(apiName, options);
+  const store = withNamespaceCheck(apiName, chooseStore(apiName, options), options.namespace);
   checkKnown(options, [...STORE_OPTION_NAMES, "namespace", ...CLIENT_OPTIONS], `${apiName} option`);
-  const namespace = chooseNamespace(apiName, store, options.namespace);
+  const namespace = chooseNamespace(store, options.namespace);
   return {
     maker: apiName,
     defaultClock: defaultClock(store),

@@ -1,8 +1,5 @@
 import { checkNamespace } from "../lock-names-and-keys.ts";
-import { processEnv } from "../platform-and-env.ts";
-import { isWorkerd } from "../request-scope.ts";
-import { warnOnce } from "../warn-once.ts";
-import { DEFAULT_NAMESPACE, NAMESPACE_VARIABLE, readNamespaceVariable } from "./env-vars.ts";
+import { DEFAULT_NAMESPACE } from "./env-vars.ts";
 import type { Store } from "./store.ts";
 
 /**
@@ -16,19 +13,15 @@ export interface NamespaceProvider {
 }
 
 /**
- * `apiName` is the public function that was called.
+ * `store` must come from `withNamespaceCheck`.
  *
  * @throws HoldfastError `invalid-argument` for an invalid namespace.
  */
-export function chooseNamespace(
-  apiName: string,
-  store: Store,
-  namespaceOption: string | undefined,
-): NamespaceProvider {
+export function chooseNamespace(store: Store, namespaceOption: string | undefined): NamespaceProvider {
   if (namespaceOption !== undefined) return fixedNamespace(namespaceOption);
-  if (store.defaultNamespace) return dynamicNamespace(store.defaultNamespace);
-  warnIfVariableIgnored(apiName);
-  return fixedNamespace(DEFAULT_NAMESPACE);
+  return store.defaultNamespace
+    ? dynamicNamespace(store.defaultNamespace)
+    : fixedNamespace(DEFAULT_NAMESPACE);
 }
 
 function fixedNamespace(namespace: string): NamespaceProvider {
@@ -53,24 +46,4 @@ function dynamicNamespace(current: () => string): NamespaceProvider {
       });
     },
   };
-}
-
-/**
- * Warns if this client ignores `HOLDFAST_NAMESPACE`. The CLI does use that variable, so it would look in a different
- * namespace and miss this client's locks.
- */
-function warnIfVariableIgnored(apiName: string): void {
-  // Skip the check in Workers. It reads `process`, and loading that uses most of the free plan's per-request CPU limit.
-  if (isWorkerd()) return;
-  const envNamespace = readNamespaceVariable(processEnv());
-  if (envNamespace === "" || envNamespace === DEFAULT_NAMESPACE) return;
-  // Only the compatibility classes, such as `Redlock`, are capitalized. They have no namespace option.
-  const isClassName = /^[A-Z]/.test(apiName);
-  const advice = isClassName
-    ? `pass ${apiName} a createLocks({ store, namespace }) client`
-    : "pass the namespace option";
-  warnOnce(
-    `${NAMESPACE_VARIABLE} is ignored because ${apiName}'s database is set in code. The namespace is ` +
-      `"${DEFAULT_NAMESPACE}". To set it, ${advice}.`,
-  );
 }

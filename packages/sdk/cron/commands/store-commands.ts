@@ -1,4 +1,5 @@
 import type { Store } from "../../core/index.ts";
+import { withNamespaceCheck } from "../../core/store/check-namespace-variable.ts";
 import { chooseNamespace } from "../../core/store/namespace.ts";
 import { checkKeepsValues } from "../../core/store/wrong-redis-client-error.ts";
 import { createKeyCommands } from "../../once/commands/key-record-commands.ts";
@@ -17,8 +18,9 @@ import { jobCommands } from "./job-commands.ts";
  */
 export function storeCommands(store: Store, namespace?: string, locks?: InspectsLocks): CronCommands {
   checkKeepsValues("storeCommands", store);
-  return chooseNamespace("storeCommands", store, namespace).bind((currentNamespace) =>
-    createNamespacedCommands(store, currentNamespace, locks),
+  const checkedStore = withNamespaceCheck("storeCommands", store, namespace);
+  return chooseNamespace(checkedStore, namespace).bind((currentNamespace) =>
+    createNamespacedCommands(checkedStore, currentNamespace, locks),
   );
 }
 

@@ -1,5 +1,6 @@
 import { combineSignals } from "../../core/abort-signals.ts";
 import { invalid } from "../../core/errors.ts";
+import { withNamespaceCheck } from "../../core/store/check-namespace-variable.ts";
 import { DEFAULT_NAMESPACE } from "../../core/store/env-vars.ts";
 import { checkKnown } from "../../core/validate-arguments.ts";
 import { COMMON_OPTIONS } from "../../runs/attempt/parse-task-options.ts";
@@ -258,12 +259,17 @@ function createContext(
   onWait?: () => void,
 ): JobContext {
   const { env: platformEnv, ...clientOptions } = platformOptions;
-  const { store, env = platformEnv, namespace, host, onEvent } = options;
+  const defaultEnv = "store" in platformOptions ? undefined : platformEnv;
+  const { store = platformOptions.store, env = defaultEnv, namespace, host, onEvent } = options;
   let hasLoggedWait = false;
   return createJobContext(apiName, {
     ...clientOptions,
     // Forward `store: undefined` so that it's rejected.
     ...("store" in options ? { store: store as NonNullable<typeof store> } : env && { env }),
+    // An invalid store stays unwrapped, so that it's rejected too.
+    ...(typeof store?.run === "function" && {
+      store: withNamespaceCheck(apiName, store, namespace, platformEnv),
+    }),
     ...(namespace !== undefined && { namespace }),
     ...(host !== undefined && { host }),
     onEvent(event) {

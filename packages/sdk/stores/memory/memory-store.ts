@@ -1,5 +1,6 @@
 import { type Clock, checkClock } from "../../core/clock.ts";
 import { isWorkerd } from "../../core/request-scope.ts";
+import { DEFAULT_NAMESPACE } from "../../core/store/env-vars.ts";
 import type { StoreWithClock } from "../../core/store/shared-clock.ts";
 import type { Store } from "../../core/store/store.ts";
 import { checkKnown } from "../../core/validate-arguments.ts";
@@ -57,6 +58,8 @@ export function createStoreFromDatabase(database: MemoryDatabase, getStoreTime: 
       if (signal?.aborted) throw signal.reason;
       return reply;
     }),
+    // No other process shares this store, so ignoring `HOLDFAST_NAMESPACE` is harmless.
+    defaultNamespace: () => DEFAULT_NAMESPACE,
     // In Cloudflare's test runner, one request can't wake another, so waiters poll using their own timers.
     ...(!isWorkerd() && { subscribe: database.channels.subscribe }),
   };

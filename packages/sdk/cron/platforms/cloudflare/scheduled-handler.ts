@@ -145,8 +145,8 @@ function createJobHandler(job: string, fn: AnyJobFunction, options: AnyOptions =
       // With `maxRequests`, leave `ttlMs` unset so that the default TTL can grow until its renewals fit that limit.
       ...(options.maxRequests === undefined && { ttlMs: chooseTtlMs(trigger, options.lockAtMostForMs) }),
     };
-    const storeOptions = isStoreFactory ? { store: store(trigger, env, ctx) } : { env: env as object };
-    const client = { ...storeOptions, host: "cloudflare", waitUntil };
+    const storeOptions = isStoreFactory && { store: store(trigger, env, ctx) };
+    const client = { ...storeOptions, env: env as object, host: "cloudflare", waitUntil };
     const outcome = await handleInvocation(
       { client, run, origin: { maxWaitRequests: MAX_WAIT_REQUESTS } },
       (scheduledRun) =>

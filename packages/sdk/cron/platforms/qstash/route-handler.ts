@@ -110,13 +110,14 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
 
     const { request, worker } = incomingRequest;
     const { store } = options as QStashRouteOptions<[Input, ...Rest]>;
-    // The Worker's `env` configures the default store, so it can't be passed along with another one.
-    const storeOptions = isStoreFunction(store)
-      ? { store: store(requestOrContext, ...rest) }
-      : worker && { env: worker.env };
+    const storeOptions = isStoreFunction(store) && { store: store(requestOrContext, ...rest) };
     const reportedTimeLimit = findVercelTimeLimit();
     const invocation = {
-      client: { host: "qstash", ...storeOptions, ...(worker && { waitUntil: worker.waitUntil }) },
+      client: {
+        host: "qstash",
+        ...storeOptions,
+        ...(worker && { env: worker.env, waitUntil: worker.waitUntil }),
+      },
       run: {
         ...platformSettings.run,
         job: jobName,
