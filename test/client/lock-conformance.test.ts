@@ -93,7 +93,7 @@ describe("the lock service client implements the core Locks interface", () => {
 
   it("a latch counts down and resolves wait() at zero", async () => {
     const { client } = service.client();
-    const latch = client.latch(service.name(), { count: 2 });
+    const latch = client.latch(service.name(), { count: 2, keepMs: 3_600_000 });
     const opened = latch.wait();
     expect(await latch.countDown()).toBe(1);
     expect(await latch.remaining()).toBe(1);

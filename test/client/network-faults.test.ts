@@ -201,7 +201,7 @@ describe("the lock service client under network and service failures", () => {
     const { client } = service.client();
     const lease = await client.acquire(name, { ttlMs: 60_000 });
     const held = await service.directLocks.acquire(other, { ttlMs: 60_000 });
-    const latch = client.latch(service.name(), { count: 1 });
+    const latch = client.latch(service.name(), { count: 1, keepMs: 3_600_000 });
     const waits = Promise.allSettled([client.acquire(other, { waitMs: 60_000 }), latch.wait()]);
     await untilWaiting(other);
     void client.close();

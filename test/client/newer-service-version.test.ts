@@ -60,7 +60,7 @@ describe("a client connected to a newer version of the service", () => {
     expect(next.fence).toBeGreaterThan(lease.fence);
     expect((await client.list({ prefix: name })).locks).toMatchObject([{ name }]);
     expect(await client.forceRelease(name)).toBe(true);
-    expect(await client.latch(service.name(), { count: 2 }).countDown()).toBe(1);
+    expect(await client.latch(service.name(), { count: 2, keepMs: 3_600_000 }).countDown()).toBe(1);
 
     const cron = createCronOver({ commands: cronCommands(client), locks: client });
     const job = service.name();

@@ -69,7 +69,7 @@ const uses: Record<string, (locks: Locks, name: string) => Promise<unknown>> = {
     await lease.release();
   },
   latch: async (locks, name) => {
-    const latch = locks.latch(name, { count: 1 });
+    const latch = locks.latch(name, { count: 1, keepMs: 3_600_000 });
     const waiting = latch.wait();
     await latch.countDown();
     await waiting;

@@ -42,7 +42,7 @@ onEveryEngine("locks.close()", (f) => {
       locks.request(name, () => {}),
       locks.acquireAll([name, f.name()]),
       locks.election(name).campaign(),
-      locks.latch(f.name(), { count: 1 }).wait(),
+      locks.latch(f.name(), { count: 1, keepMs: 3_600_000 }).wait(),
     ];
     await vi.waitFor(async () => expect((await inspect(name)).waiting).toBe(5));
     const ended = Promise.allSettled(waits);

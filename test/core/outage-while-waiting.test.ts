@@ -69,7 +69,7 @@ onEveryEngine("waiting for a busy lock", (fixture) => {
 
     it("latch.wait() rejects with unavailable", async () => {
       const { locks, network } = polling(fixture);
-      const waiting = locks.latch(fixture.name(), { count: 1 }).wait();
+      const waiting = locks.latch(fixture.name(), { count: 1, keepMs: 3_600_000 }).wait();
       await sleep(1000);
       network.fail({ ...fault, ...ALWAYS });
       await expect(waiting).rejects.toMatchObject({ code: "unavailable" });
@@ -102,7 +102,7 @@ onEveryEngine("waiting for a busy lock", (fixture) => {
 
   it("latch.wait() rejects with timeout if only its last poll hangs", async () => {
     const { locks, network } = fixture.client();
-    const code = codeOf(locks.latch(fixture.name(), { count: 1 }).wait());
+    const code = codeOf(locks.latch(fixture.name(), { count: 1, keepMs: 3_600_000 }).wait());
     await sleep(9800);
     network.fail({ action: "hang", ...ALWAYS });
     expect(await code).toBe("timeout");

@@ -24,7 +24,7 @@ const {
 const store = restStore({ url, token });
 const locks = createLocks({ store, waitUntil });
 const pool = locks.semaphore("pool", { permits: 2 });
-const latch = locks.latch("latch", { count: 1 });
+const latch = locks.latch("latch", { count: 1, keepMs: 3_600_000 });
 const election = locks.election("leader");
 /** Other objects that apps create at module level. */
 export const otherClients = () => [guard, mutexes];

@@ -41,7 +41,7 @@ describe("P12 argument validation", () => {
     },
     "countDown(n)": {
       ...given(integer(1, 100_000)),
-      call: ({ locks }, value) => locks.latch("name", { count: 2 }).countDown(bad(value)),
+      call: ({ locks }, value) => locks.latch("name", { count: 2, keepMs: 3_600_000 }).countDown(bad(value)),
     },
     "resize(permits)": {
       ...integer(1, 1_000_000),

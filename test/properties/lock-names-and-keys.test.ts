@@ -108,7 +108,9 @@ describe("P11 lock names and Redis keys", () => {
   it("different latches never share a channel, and channel names need no URL escaping", async () => {
     const channelOf = async (namespace: string, name: string): Promise<string> => {
       const { store, sent } = refusing();
-      await codeOf(() => createLocks({ store, namespace }).latch(name, { count: 1 }).countDown());
+      await codeOf(() =>
+        createLocks({ store, namespace }).latch(name, { count: 1, keepMs: 3_600_000 }).countDown(),
+      );
       return sent[0]?.args.at(-1) ?? "";
     };
     await fc.assert(

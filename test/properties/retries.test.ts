@@ -110,7 +110,7 @@ describe("retries", () => {
     const busy = async () => new Response("", { status: 429, headers: { "retry-after": "10000000" } });
     const store = restStore({ url: "http://127.0.0.1:1", token: "t", fetch: busy, clock });
     const wait = createLocks({ store, clock })
-      .latch("name", { count: 1 })
+      .latch("name", { count: 1, keepMs: 3_600_000 })
       .wait({ waitMs: Number.POSITIVE_INFINITY });
     const failed = expect(wait).rejects.toMatchObject({ code: "unavailable" });
     await clock.advance(60_000);

@@ -66,7 +66,7 @@ async function everything(): Promise<string[]> {
     await ask("POST", "/v1/locks/s/resize", { permits: 3 });
     await ask("POST", "/v1/locks/r/acquire", { kind: "read" });
     await ask("POST", "/v1/leases/acquire", { names: ["x", "y"] });
-    await ask("POST", "/v1/latches/l/count-down", { count: 1 });
+    await ask("POST", "/v1/latches/l/count-down", { count: 1, keepMs: 3_600_000 });
     for (const path of ["locks", "locks/a", "history", "overview", "me", "keys", "audit"])
       await ask("GET", `/v1/${path}`);
     const headers = { authorization: `Bearer ${token}`, "last-event-id": "0-1" };

@@ -194,7 +194,7 @@ test("every response to a random request matches the OpenAPI spec", { timeout: 1
   // Make some requests hit a held lock or a name already used by another kind of primitive.
   for (const name of ["a", "b", "busy"])
     await send(app, "POST", `/v1/locks/${name}/acquire`, { body: { ttlMs: 600_000 } });
-  await send(app, "POST", "/v1/latches/tab:1/count-down", { body: { count: 3 } });
+  await send(app, "POST", "/v1/latches/tab:1/count-down", { body: { count: 3, keepMs: 3_600_000 } });
   for (const operation of operations)
     await fc.assert(
       fc.asyncProperty(drawRequest(document, operation, OPERATOR_KEY), async (drawn) => {

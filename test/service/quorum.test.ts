@@ -112,7 +112,7 @@ describeQuorum("the lock service on a quorum", 3, ({ nodes, name }) => {
       [await acquire({ maxWaiters: 3, waitMs: 500 }), "no queue"],
       [await acquire({ ttlMs: MAX_TTL_MS + 1 }), "maxTtlMs, which is 60000"],
       [await acquire({ ttlMs: MAX_TTL_MS, lockDelayMs: 1 }), "maxTtlMs, which is 60000"],
-      [await post("/v1/latches/l/count-down", { count: 2 }), "exclusive locks only"],
+      [await post("/v1/latches/l/count-down", { count: 2, keepMs: 3_600_000 }), "exclusive locks only"],
       [
         await post(`${path}/convert`, { owner: "some-owner", fence: 1, mode: "shared" }),
         "exclusive locks only",

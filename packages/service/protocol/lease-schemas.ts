@@ -132,11 +132,17 @@ export const countDownBody = z
       .int()
       .min(0)
       .max(LIMITS.latchKeepMs.max)
-      .default(3_600_000)
-      .describe("How long the latch is stored after it was last counted down."),
+      .describe(
+        "How long the latch is remembered after this request, or after it opened. It then resets to `count`. Must be " +
+          "at least 1,000 to count down. A read with 0 doesn't extend the latch.",
+      ),
     attemptId: token.optional(),
   })
-  .openapi("CountDown", { example: { count: 3 } });
+  .refine(({ n, keepMs }) => n === 0 || keepMs >= LIMITS.latchKeepMs.min, {
+    path: ["keepMs"],
+    message: `must be at least ${LIMITS.latchKeepMs.min} to count down`,
+  })
+  .openapi("CountDown", { example: { count: 3, keepMs: 86_400_000 } });
 
 export const countDownResponse = z
   .object({ remaining: z.int().min(0).describe("The remaining count. At 0, the latch is open.") })

@@ -16,7 +16,7 @@ const calls: Record<string, (locks: Locks, name: string) => Promise<() => Promis
   forceRelease: async (locks, name) => () => locks.forceRelease(name),
   "read.acquire": async (locks, name) => () => locks.readWrite(name).read.acquire(),
   resize: async (locks, name) => () => locks.semaphore(name, { permits: 2 }).resize(3),
-  countDown: async (locks, name) => () => locks.latch(name, { count: 2 }).countDown(),
+  countDown: async (locks, name) => () => locks.latch(name, { count: 2, keepMs: 3_600_000 }).countDown(),
   async extend(locks, name) {
     const lease = await locks.acquire(name);
     return () => lease.extend();

@@ -25,7 +25,7 @@ const kinds: Record<string, (locks: Locks, name: string) => (() => Promise<unkno
     return [() => semaphore.tryAcquire(), () => semaphore.acquire(), () => semaphore.resize(3)];
   },
   latch: (locks, name) => {
-    const latch = locks.latch(name, { count: 2 });
+    const latch = locks.latch(name, { count: 2, keepMs: 3_600_000 });
     return [() => latch.countDown(), () => latch.remaining(), () => latch.wait()];
   },
 };
@@ -41,7 +41,7 @@ onEveryEngine("P11 a name can be used by only one kind of lock", (fixture) => {
     const { locks } = fixture.client();
     await kinds[used]?.(locks, name)[0]?.();
     const state = async () => {
-      if (used === "latch") return locks.latch(name, { count: 2 }).remaining();
+      if (used === "latch") return locks.latch(name, { count: 2, keepMs: 3_600_000 }).remaining();
       const { kind, used: weight, waiting, lastFence } = await readState(fixture, name);
       return { kind, weight, waiting, lastFence };
     };
@@ -56,7 +56,7 @@ onEveryEngine("P11 a name can be used by only one kind of lock", (fixture) => {
   it("P11 a latch cannot be inspected, listed or force-released as a lock", async () => {
     const name = fixture.name();
     const { locks } = fixture.client();
-    await locks.latch(name, { count: 2 }).countDown();
+    await locks.latch(name, { count: 2, keepMs: 3_600_000 }).countDown();
     await expect(locks.inspect(name)).rejects.toMatchObject({ code: "kind-mismatch" });
     await expect(locks.forceRelease(name)).rejects.toMatchObject({ code: "kind-mismatch" });
     expect((await locks.list({ prefix: name })).locks).toEqual([]);

@@ -7,7 +7,7 @@ const LONG = { waitMs: 15_000 };
 
 onEveryEngine("latch: opening", (f) => {
   it("returns the remaining count, opens at zero, and stays open if it is counted down further", async () => {
-    const latch = f.client().locks.latch(f.name(), { count: 5 });
+    const latch = f.client().locks.latch(f.name(), { count: 5, keepMs: 3_600_000 });
     expect(await latch.remaining()).toBe(5);
     expect(await latch.countDown()).toBe(4);
     expect(await latch.countDown(2)).toBe(2);
@@ -20,9 +20,9 @@ onEveryEngine("latch: opening", (f) => {
   it("rejects calls whose count option differs from the existing latch's, and doesn't count down", async () => {
     const name = f.name();
     const { locks } = f.client();
-    const latch = locks.latch(name, { count: 3 });
+    const latch = locks.latch(name, { count: 3, keepMs: 3_600_000 });
     await latch.countDown();
-    const other = locks.latch(name, { count: 4 });
+    const other = locks.latch(name, { count: 4, keepMs: 3_600_000 });
     for (const call of [() => other.countDown(), () => other.remaining(), () => other.wait()])
       await expect(call()).rejects.toThrow(/as a latch of capacity 3/);
     expect(await latch.remaining()).toBe(2);
@@ -37,18 +37,18 @@ onEveryEngine("latch: opening", (f) => {
     const opened: number[] = [];
     const waits = Array.from({ length: 8 }, async (_, i) => {
       const { locks } = client();
-      await locks.latch(name, { count }).wait(LONG);
+      await locks.latch(name, { count, keepMs: 3_600_000 }).wait(LONG);
       opened.push(i);
     });
-    await f.client().locks.latch(name, { count }).countDown();
-    await f.client().locks.latch(name, { count }).countDown();
+    await f.client().locks.latch(name, { count, keepMs: 3_600_000 }).countDown();
+    await f.client().locks.latch(name, { count, keepMs: 3_600_000 }).countDown();
     const { locks, network } = client();
-    const late = locks.latch(name, { count });
+    const late = locks.latch(name, { count, keepMs: 3_600_000 });
     const last = late.wait(LONG);
     await vi.waitFor(() => expect(network.requests.length).toBeGreaterThan(1));
     expect(opened).toEqual([]);
 
-    expect(await f.client().locks.latch(name, { count }).countDown()).toBe(0);
+    expect(await f.client().locks.latch(name, { count, keepMs: 3_600_000 }).countDown()).toBe(0);
     await Promise.all([...waits, last]);
     expect(opened).toHaveLength(8);
   });
@@ -56,20 +56,20 @@ onEveryEngine("latch: opening", (f) => {
   it("concurrent wait() calls on one latch object share one notification stream", async () => {
     const name = f.name();
     const { locks, network } = f.client();
-    const latch = locks.latch(name, { count: 1 });
+    const latch = locks.latch(name, { count: 1, keepMs: 3_600_000 });
     const waits = Array.from({ length: 5 }, () => latch.wait(LONG));
     const streams = () => network.requests.filter(({ url }) => url.includes("/subscribe/")).length;
     await vi.waitFor(() => expect(streams()).toBe(1));
-    await f.client().locks.latch(name, { count: 1 }).countDown();
+    await f.client().locks.latch(name, { count: 1, keepMs: 3_600_000 }).countDown();
     await Promise.all(waits);
     expect(streams()).toBe(1);
   });
 
   it("wait() on an open latch resolves with one request and no stream", async () => {
     const name = f.name();
-    await f.client().locks.latch(name, { count: 2 }).countDown(2);
+    await f.client().locks.latch(name, { count: 2, keepMs: 3_600_000 }).countDown(2);
     const { locks, network } = await f.warmClient();
-    const latch = locks.latch(name, { count: 2 });
+    const latch = locks.latch(name, { count: 2, keepMs: 3_600_000 });
     await latch.remaining();
     network.clear();
     await latch.wait(LONG);
@@ -84,14 +84,14 @@ onEveryEngine("latch: retries (P3) and key expiry (P9)", (f) => {
   /** Creates a client with the latch script already loaded, so each call takes one request. */
   async function warm(): Promise<Client> {
     const client = await f.warmClient();
-    await client.locks.latch(f.name(), { count: 1 }).remaining();
+    await client.locks.latch(f.name(), { count: 1, keepMs: 3_600_000 }).remaining();
     client.network.clear();
     return client;
   }
 
   it("P3 a countDown whose reply is lost counts once and returns the correct remaining count", async () => {
     const { locks, network, events } = await warm();
-    const latch = locks.latch(f.name(), { count: 3 });
+    const latch = locks.latch(f.name(), { count: 3, keepMs: 3_600_000 });
     network.fail({ action: "drop-reply" });
     expect(await latch.countDown()).toBe(2);
     expect(network.requests).toHaveLength(2);
@@ -102,7 +102,7 @@ onEveryEngine("latch: retries (P3) and key expiry (P9)", (f) => {
   it("P3 a delayed duplicate of a countDown request has no effect, before or after the latch opens", async () => {
     const name = f.name();
     const { locks, network } = await warm();
-    const latch = locks.latch(name, { count: 2 });
+    const latch = locks.latch(name, { count: 2, keepMs: 3_600_000 });
     await latch.countDown();
     await f.deliver(lastRequest({ network }));
     expect(await latch.remaining()).toBe(1);
@@ -114,13 +114,19 @@ onEveryEngine("latch: retries (P3) and key expiry (P9)", (f) => {
 
   it("P3 a countDown with a duplicate attemptId returns its original result, even after the latch opens", async () => {
     const { locks } = f.client();
-    const latch = locks.latch(f.name(), { count: 2 });
+    const latch = locks.latch(f.name(), { count: 2, keepMs: 3_600_000 });
     const answers = async () => [
       await latch.countDown(1, { attemptId: "first-job" }),
       await latch.countDown(1, { attemptId: "second-job" }),
     ];
     expect(await answers()).toEqual([1, 0]);
     expect(await answers()).toEqual([1, 0]);
+  });
+
+  it("P12 throws if keepMs is missing", () => {
+    // @ts-expect-error: `keepMs` is required.
+    expect(() => f.client().locks.latch(f.name(), { count: 2 })).toThrow("a latch needs the keepMs option");
+    expect(() => f.client().locks.latch(f.name(), { count: 2, keepMs: 1000 })).not.toThrow();
   });
 
   it("P9 stores no key until the first countDown, and then one key with a TTL", async () => {

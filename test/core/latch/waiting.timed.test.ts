@@ -11,7 +11,7 @@ import { eventually, polling } from "../waiting/waiter-and-queue-helpers.ts";
 
 onEveryEngine("latch: waiting", (f) => {
   it("times out after waitMs, with the remaining count in the error", async () => {
-    const latch = f.client().locks.latch(f.name(), { count: 3 });
+    const latch = f.client().locks.latch(f.name(), { count: 3, keepMs: 3_600_000 });
     await latch.countDown();
     const waitMs = 400 + STALL_MS;
     const error = await latch.wait({ waitMs }).catch((error) => error);
@@ -22,7 +22,7 @@ onEveryEngine("latch: waiting", (f) => {
 
   it("polls once with waitMs: 0", async () => {
     const { locks, network } = await f.warmClient();
-    const latch = locks.latch(f.name(), { count: 1 });
+    const latch = locks.latch(f.name(), { count: 1, keepMs: 3_600_000 });
     await latch.remaining();
     network.clear();
     await expect(latch.wait({ waitMs: 0 })).rejects.toMatchObject({ code: "timeout" });
@@ -30,7 +30,9 @@ onEveryEngine("latch: waiting", (f) => {
   });
 
   it("uses the client's default waitMs", async () => {
-    const latch = f.client({ defaults: { waitMs: 300 + STALL_MS } }).locks.latch(f.name(), { count: 1 });
+    const latch = f
+      .client({ defaults: { waitMs: 300 + STALL_MS } })
+      .locks.latch(f.name(), { count: 1, keepMs: 3_600_000 });
     await latch.remaining();
     await expect(latch.wait()).rejects.toMatchObject({ code: "timeout" });
   });
@@ -38,7 +40,7 @@ onEveryEngine("latch: waiting", (f) => {
   it("rejects with the signal's reason if it aborts before or during the wait, and leaves no timers", async () => {
     const clock = createTimerCountingClock();
     const { locks, network } = f.client({ clock });
-    const latch = locks.latch(f.name(), { count: 1 });
+    const latch = locks.latch(f.name(), { count: 1, keepMs: 3_600_000 });
     const reason = new Error("enough");
     await expect(latch.wait({ signal: AbortSignal.abort(reason) })).rejects.toBe(reason);
     expect(network.requests).toHaveLength(0);
@@ -55,7 +57,7 @@ onEveryEngine("latch: waiting", (f) => {
     const { locks, network } = f.client({ timeoutMs: 50 });
     network.fail({ action: "hang", times: Number.POSITIVE_INFINITY });
     const error = await locks
-      .latch(f.name(), { count: 1 })
+      .latch(f.name(), { count: 1, keepMs: 3_600_000 })
       .wait({ waitMs: 400 })
       .catch((error) => error);
     expect(error.code).toBe("unavailable");
@@ -64,12 +66,12 @@ onEveryEngine("latch: waiting", (f) => {
   it("resolves even if the notification stream breaks just as the latch opens", async () => {
     const name = f.name();
     const { locks, network } = f.client();
-    const wait = locks.latch(name, { count: 1 }).wait({ waitMs: 15_000 });
+    const wait = locks.latch(name, { count: 1, keepMs: 3_600_000 }).wait({ waitMs: 15_000 });
     await vi.waitFor(() =>
       expect(network.requests.some(({ url }) => url.includes("/subscribe/"))).toBe(true),
     );
     f.gateway.faults.inject({ action: "cut-stream" });
-    await f.client().locks.latch(name, { count: 1 }).countDown();
+    await f.client().locks.latch(name, { count: 1, keepMs: 3_600_000 }).countDown();
     await wait;
   });
 
@@ -77,7 +79,7 @@ onEveryEngine("latch: waiting", (f) => {
     const name = f.name();
     const { locks, network } = f.client({ clock: clockWithoutPolling(), timeoutMs: 5000 });
     const opening = gate();
-    const latch = locks.latch(name, { count: 100 });
+    const latch = locks.latch(name, { count: 100, keepMs: 3_600_000 });
     f.gateway.faults.inject({
       action: "delay-request",
       delayMs: 400,
@@ -89,7 +91,7 @@ onEveryEngine("latch: waiting", (f) => {
     const wait = latch.wait({ waitMs: 10_000 });
     await Promise.race([opening.opened, wait]);
     const looks = network.requests.length;
-    await f.client().locks.latch(name, { count: 100 }).countDown(100);
+    await f.client().locks.latch(name, { count: 100, keepMs: 3_600_000 }).countDown(100);
     await wait;
     expect(network.requests.length).toBe(looks + 1);
   });
@@ -97,7 +99,7 @@ onEveryEngine("latch: waiting", (f) => {
   it("closes its stream after the last wait", async () => {
     const name = f.name();
     const streams = () => f.gateway.command("PUBSUB", "CHANNELS", `holdfast:latch:${name}`);
-    const latch = f.client().locks.latch(name, { count: 2 });
+    const latch = f.client().locks.latch(name, { count: 2, keepMs: 3_600_000 });
     const wait = latch.wait({ waitMs: 10_000 });
     await vi.waitFor(async () => expect(await streams()).toHaveLength(1), 10_000);
     await latch.countDown(2);

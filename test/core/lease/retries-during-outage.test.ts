@@ -29,7 +29,7 @@ const calls: Record<string, (locks: Locks, name: string, fail: () => void) => Pr
     return locks.acquireAll([name, `${name}-too`]);
   },
   async "latch.wait"(locks, name, fail) {
-    const latch = locks.latch(name, { count: 1 });
+    const latch = locks.latch(name, { count: 1, keepMs: 3_600_000 });
     await latch.countDown();
     fail();
     await latch.wait();

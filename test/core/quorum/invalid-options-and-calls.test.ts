@@ -91,7 +91,7 @@ describe("misuse of a quorum", () => {
     ["a semaphore with one permit", () => locks.semaphore("a", { permits: 1 }).tryAcquire(), locksOnly],
     ["read locks", () => locks.readWrite("a").read.tryAcquire(), locksOnly],
     ["write locks", () => locks.readWrite("a").write.acquire(), locksOnly],
-    ["latches", () => locks.latch("a", { count: 2 }).countDown(), locksOnly],
+    ["latches", () => locks.latch("a", { count: 2, keepMs: 3_600_000 }).countDown(), locksOnly],
     ["the maxWaiters option", () => locks.acquire("a", { maxWaiters: 3 }), "a quorum has no queue"],
     [
       "the steal option",

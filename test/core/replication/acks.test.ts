@@ -141,7 +141,7 @@ describe("the acks option with a primary and two replicas", () => {
     const guard = createGuard({ store: ours.store });
     const several = [newName(), newName()];
     const [count, permits, key] = [newName(), newName(), newName()];
-    const latch = ours.locks.latch(count, { count: 2 });
+    const latch = ours.locks.latch(count, { count: 2, keepMs: 3_600_000 });
     expect(await latch.countDown(1, { attemptId: "attempt-1" })).toBe(1);
     expect(await guard.set(key, "1", { fence: 5 })).toMatchObject({ outcome: "written" });
 

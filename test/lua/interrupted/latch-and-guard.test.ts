@@ -25,7 +25,7 @@ async function atEveryPoint(
 describe("P13 a latch or guard script interrupted at any command", () => {
   it("countDown decrements the latch exactly once, and waiters resume at zero", async () => {
     const points = await atEveryPoint(async (_, cast, stop) => {
-      const latch = (who = cast.other()) => who.latch(cast.name, { count: 2 });
+      const latch = (who = cast.other()) => who.latch(cast.name, { count: 2, keepMs: 3_600_000 });
       const waiting = latch().wait({ waitMs: 60_000 });
       stop();
       await latch().countDown();

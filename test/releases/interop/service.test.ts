@@ -179,9 +179,10 @@ onRealEngine("a client and a lock service with different versions", (f) => {
     it("the client can count down a latch, list locks, and force-release a lock", async () => {
       const locks = clientOf(client, service);
       const name = f.name();
-      const latch = locks.latch(name, { count: 2 });
+      const latch = locks.latch(name, { count: 2, keepMs: 3_600_000 });
       const opened = latch.wait({ waitMs: 15_000 });
       expect(await latch.countDown()).toBe(1);
+      expect(await latch.remaining()).toBe(1);
       expect(await latch.countDown()).toBe(0);
       await opened;
       const held = await locks.acquire(`${name}:held`);

@@ -92,7 +92,7 @@ it("P9 results, jobs, latches, and values leave no rows or alarm after their ret
   await once("large", () => large, { keepForMs: DAY_MS, maxResultLength: 1_000_000 });
   await expect(once("failed", () => Promise.reject(new Error("no luck")))).rejects.toThrow("no luck");
   await cron.run({ job: "report", schedule: "0 0 * * *" }, () => 1);
-  await locks.latch("gate", { count: 2 }).countDown();
+  await locks.latch("gate", { count: 2, keepMs: 3_600_000 }).countDown();
   await locks.update("value", () => "1", { valueTtlMs: DAY_MS });
 
   expect((await idleFor(DAY_MS - MINUTE_MS)).rows).toBeGreaterThan(0);

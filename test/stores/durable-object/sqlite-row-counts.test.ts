@@ -24,7 +24,7 @@ const USES: Readonly<Record<string, (name: string) => Promise<unknown>>> = {
   "a busy lock": () => locks.tryAcquire(`once:${seedId(0)}`),
   "several names": async (name) => (await locks.acquireAll([name, `${name}-2`])).release(),
   "a permit": (name) => locks.semaphore(name, { permits: 2 }).request(() => {}),
-  "a latch": (name) => locks.latch(name, { count: 1 }).countDown(),
+  "a latch": (name) => locks.latch(name, { count: 1, keepMs: 3_600_000 }).countDown(),
   update: (name) => locks.update(name, () => "1"),
   "a guarded key": (name) => guard.set(name, "value", { fence: 1 }),
   inspect: () => locks.inspect(`once:${seedId(0)}`),

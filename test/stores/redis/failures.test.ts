@@ -125,7 +125,7 @@ describe.each(Object.entries(makers))("the subscriber connection of %s", (_, mak
     const holder = await createLocks({ store: await make(clients, server) }).acquire("one");
     const waiting = Array.from({ length: 5 }, () => locks.request("one", () => {}));
     await vi.waitFor(async () => expect((await locks.inspect("one")).waiting).toBe(5), 5000);
-    const latch = locks.latch("two", { count: 1 });
+    const latch = locks.latch("two", { count: 1, keepMs: 3_600_000 });
     const opening = latch.wait();
     await untilSubscribers(1);
     await holder.release();

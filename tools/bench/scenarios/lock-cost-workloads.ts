@@ -41,13 +41,13 @@ const acquirePermits =
 const latch: Primitive = {
   name: "latch of 1",
   async runUncontended({ locks }, name) {
-    const latch = locks.latch(name, { count: 1 });
+    const latch = locks.latch(name, { count: 1, keepMs: 3_600_000 });
     await latch.countDown();
     await latch.wait();
   },
   contended({ locks }, name) {
     // All waiters for one object share one stream.
-    const latch = locks.latch(name, { count: 1 });
+    const latch = locks.latch(name, { count: 1, keepMs: 3_600_000 });
     return {
       async acquire() {
         await latch.wait(WAIT_FOREVER);

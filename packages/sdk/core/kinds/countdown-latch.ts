@@ -1,7 +1,7 @@
 import { DAY_MS, MAX_LATCH_COUNT, MIN_LATCH_KEEP_MS } from "../argument-limits.ts";
 import type { LocksContext } from "../calls/client-context.ts";
 import { elapsedMs, instant, randomFraction } from "../clock.ts";
-import { HoldfastError } from "../errors.ts";
+import { HoldfastError, invalid } from "../errors.ts";
 import { type ParsedOptions, parseOptions } from "../lease/acquire-options.ts";
 import { OutageDetector } from "../queue/outage-detector.ts";
 import { msUntilLastPoll } from "../queue/poll-planner.ts";
@@ -16,11 +16,11 @@ export interface LatchOptions {
   /** The initial count. All callers must pass the same value. Range: 1 to 100,000. */
   readonly count: number;
   /**
-   * How long to keep an open latch before it resets to `count`. A closed latch is deleted after this long without a
-   * countdown or wait. If callers pass different values, the longest applies. A latch uses about 100 bytes per counted
-   * call. Range: 1,000 to 86,400,000 ms (24 h). Default: 3,600,000 (1 h).
+   * How long the latch is remembered. It resets to `count` this long after it opens or, while it's closed, after this
+   * long without a countdown or wait. Set it higher than the longest such gap. If callers pass different values, the
+   * longest applies. A latch uses about 100 bytes per counted call. Range: 1,000 to 86,400,000 ms (24 h).
    */
-  readonly keepMs?: number;
+  readonly keepMs: number;
 }
 
 /** Options for a latch's `countDown`. */
@@ -67,7 +67,6 @@ export interface Latch {
   remaining(): Promise<number>;
 }
 
-const HOUR_MS = 3_600_000;
 /** With notifications, a waiter polls only in case one was missed. */
 const HEARTBEAT_POLL_MS = 30_000;
 /** Maximum polling interval without notifications, ±25%. */
@@ -84,8 +83,13 @@ export function createLatch(
   options: LatchOptions,
 ): Latch {
   const { clock } = context;
-  const { count, keepMs = HOUR_MS } = checkKnown(options, ["count", "keepMs"], "latch option");
+  const { count, keepMs } = checkKnown(options, ["count", "keepMs"], "latch option");
   checkWhole("count", count, 1, MAX_LATCH_COUNT);
+  if (keepMs === undefined)
+    throw invalid(
+      "a latch needs the keepMs option, because it forgets its count after that long without a countdown or wait: " +
+        "locks.latch(name, { count, keepMs: 86_400_000 }).",
+    );
   checkMs("keepMs", keepMs, MIN_LATCH_KEEP_MS, DAY_MS);
   const readCountRequest = { count, keepMs, attempt: "", n: 0 };
 

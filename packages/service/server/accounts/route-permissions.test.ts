@@ -51,7 +51,7 @@ const BODIES: Readonly<Record<string, object>> = {
   "POST /v1/leases/extend": { leases: [{ name: SECRET, ...lease, ttlMs: 60_000 }] },
   "POST /v1/leases/release": { ...lease, leases: [{ name: SECRET, fence: 1 }] },
   "POST /v1/leases/withdraw": { ...lease, names: ["mine:1", SECRET] },
-  "POST /v1/latches/{name}/count-down": { count: 1 },
+  "POST /v1/latches/{name}/count-down": { count: 1, keepMs: 3_600_000 },
   "POST /v1/wake-ups": { channel: latchChannel(SECRET) },
   "POST /v1/watch": { names: ["mine:1", SECRET] },
   "POST /v1/watch/once": { names: ["mine:1", SECRET] },

@@ -181,7 +181,7 @@ describe("an API key restricted to name prefixes", () => {
       await post("/v1/leases/withdraw", { names: ["web:1", "api:1"], ...rights }),
       await post("/v1/leases/extend", { leases: [{ name: "api:1", ttlMs: 1000, ...rights }] }),
       await post("/v1/leases/release", { ...rights, leases: [{ name: "api:1", fence: 1 }] }),
-      await post("/v1/latches/api:1/count-down", { count: 2 }),
+      await post("/v1/latches/api:1/count-down", { count: 2, keepMs: 3_600_000 }),
       await post("/v1/wake-ups", { channel: `latch:${Buffer.from("api:1").toString("base64url")}` }),
       await post("/v1/locks/api:1/resize", { permits: 2 }),
       await caller.call("DELETE", "/v1/locks/api:c", { token: key, body: {} }),

@@ -94,12 +94,23 @@ test("an acquire that had to wait gets the full TTL and reports waitedMs", async
 
 test("a latch counts down to zero, counting each attempt ID once", async () => {
   const path = `/v1/latches/${newToken()}/count-down`;
-  const count = (more: object) => post(path, { count: 2, ...more });
+  const count = (more: object) => post(path, { count: 2, keepMs: 60_000, ...more });
   expect((await count({ n: 0 })).json).toEqual({ remaining: 2 });
   const attemptId = newToken();
   expect((await count({ attemptId })).json).toEqual({ remaining: 1 });
   expect((await count({ attemptId })).json).toEqual({ remaining: 1 });
   expect((await count({})).json).toEqual({ remaining: 0 });
+});
+
+test("a countdown returns 422 if keepMs is missing or too short to remember it", async () => {
+  const count = (more: object) => post(`/v1/latches/${newToken()}/count-down`, { count: 2, ...more });
+  for (const more of [{}, { keepMs: 0 }, { keepMs: 999 }]) {
+    const response = await count(more);
+    expectProblem(response, 422, "invalid-argument");
+    expect(JSON.stringify(response.json)).toContain("keepMs");
+  }
+  expect((await count({ keepMs: 1000 })).json).toEqual({ remaining: 1 });
+  expect((await count({ keepMs: 0, n: 0 })).json).toEqual({ remaining: 2 });
 });
 
 test("GET /v1/locks returns held locks in pages, and rejects invalid query parameters", async () => {
