@@ -16,6 +16,7 @@ export { listNamedLocks } from "./core/commands/list-locks.ts";
 export { ignoreUnreadable } from "./core/commands/lock-scripts.ts";
 export { hasCode, REFUSAL_REASONS } from "./core/errors.ts";
 export { notify } from "./core/events.ts";
+export { ATTEMPT_ID_KEY } from "./core/kinds/acquire-all.ts";
 export { INSPECT_LIMIT, toInspection } from "./core/kinds/lock-inspection.ts";
 export { HeldLease } from "./core/lease/held-lease.ts";
 export { createCleanUp } from "./core/lease/orphan-cleanup.ts";

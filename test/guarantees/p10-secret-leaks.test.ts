@@ -206,7 +206,7 @@ onEveryEngine("P10 secrets stay secret", (f) => {
     const takes = [
       () => locks.acquire(f.name()),
       () => locks.acquire(f.name(), { attemptId: ATTEMPT }),
-      () => locks.acquireAll([f.name(), f.name()], { attemptId: ATTEMPT }),
+      () => locks.acquireAll([f.name(), f.name()]),
     ];
     const owners = await Promise.all(
       Array.from({ length: 100 }, async (_, i) => (await takes[i % 3]?.())?.owner),

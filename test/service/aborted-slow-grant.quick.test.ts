@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { createLocks, type Locks } from "../../packages/sdk/core/index.ts";
 import { OPERATOR_KEY } from "../../packages/service/server/test-service.ts";
 import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
+import { withAttemptId } from "../support/multi-lock-attempt-id.ts";
 import {
   clientOf,
   createApiKey,
@@ -67,9 +68,9 @@ describe("a call that's aborted while it extends a slow grant", () => {
     async ({ names }) => {
       const service = await startInstance("a quorum");
       const { signal, "the client": client } = abortDuringExtension(service);
-      await expect(client.acquireAll(names, { attemptId: ATTEMPT_ID, signal, ttlMs })).rejects.toThrow();
+      await expect(client.acquireAll(names, withAttemptId(ATTEMPT_ID, { signal, ttlMs }))).rejects.toThrow();
       await sleep(500);
-      await clientOf(service).acquireAll(names, { attemptId: ATTEMPT_ID });
+      await clientOf(service).acquireAll(names, withAttemptId(ATTEMPT_ID));
       await client.close();
       expect(await connect().locks.tryAcquire("a")).toBeNull();
     },

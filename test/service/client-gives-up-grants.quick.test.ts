@@ -1,5 +1,6 @@
 import { expect, it } from "vitest";
 import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
+import { withAttemptId } from "../support/multi-lock-attempt-id.ts";
 import { clientOf, dropRequest, useVirtualService } from "./virtual-service.ts";
 
 const { startInstance } = useVirtualService();
@@ -48,7 +49,7 @@ it.each(["its withdrawal fails", "its client closes"])(
     });
     const controller = new AbortController();
     const failing = client
-      .acquireAll(NAMES, { attemptId: "order-42", signal: controller.signal })
+      .acquireAll(NAMES, withAttemptId("order-42", { signal: controller.signal }))
       .catch(() => {});
     await sleep(1000);
     isDown = true;
@@ -56,7 +57,7 @@ it.each(["its withdrawal fails", "its client closes"])(
     await Promise.all([client.close().catch(() => {}), failing]);
 
     await holder.release();
-    await clientOf(service).acquireAll(NAMES, { attemptId: "order-42" });
+    await clientOf(service).acquireAll(NAMES, withAttemptId("order-42"));
     expect(lateRequests).not.toEqual([]);
     for (const request of lateRequests.splice(0)) await service.fetch(request);
     for (const name of NAMES) expect(await clientOf(service).tryAcquire(name)).toBeNull();

@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { createLocks, HoldfastError, type Locks, type Store } from "../../packages/sdk/core/index.ts";
 import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
 import { DOWN } from "../core/quorum/support/virtual-quorum.ts";
+import { withAttemptId } from "../support/multi-lock-attempt-id.ts";
 import { clientOf, dropRequest, healthyLink, useVirtualService } from "./virtual-service.ts";
 
 const { startInstance, connect, singleNode } = useVirtualService();
@@ -44,7 +45,7 @@ describe.each(Object.entries(ROUTES))("a lease that loses its majority on %s", (
   it.each([{ names: ["a"] }, { names: ["a", "b"] }])(
     "P1 keeps its last vote for another call with the same attempt ID on $names",
     async ({ names }) => {
-      const lease = await (await createHolder()).acquireAll(names, { attemptId: "order-42" });
+      const lease = await (await createHolder()).acquireAll(names, withAttemptId("order-42"));
       await loseMajority("a");
       await expect(lease.extend()).rejects.toMatchObject(LOST);
       expect(await keepsVote("a")).toBe(true);

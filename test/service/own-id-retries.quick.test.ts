@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { createLocks, type Locks } from "../../packages/sdk/core/index.ts";
 import { OPERATOR_KEY } from "../../packages/service/server/test-service.ts";
 import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
+import { withAttemptId } from "../support/multi-lock-attempt-id.ts";
 import {
   clientOf,
   createApiKey,
@@ -41,7 +42,7 @@ type Caller = (instance: Instance, names: string[], token: string) => Promise<()
 const viaLocks =
   (connectTo: (instance: Instance) => Locks): Caller =>
   async (instance, names) => {
-    const options = { attemptId: ATTEMPT_ID, ttlMs: SHORT_TTL_MS, waitMs: 0 };
+    const options = withAttemptId(ATTEMPT_ID, { ttlMs: SHORT_TTL_MS, waitMs: 0 });
     const lease = await connectTo(instance).acquireAll(names, options);
     return () => lease.extend(30_000);
   };

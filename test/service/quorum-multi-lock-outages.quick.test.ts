@@ -2,12 +2,13 @@ import { describe, expect, it } from "vitest";
 import { systemClock } from "../../packages/sdk/core/clock.ts";
 import type { AcquireOptions, Lease } from "../../packages/sdk/core/index.ts";
 import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
+import { withAttemptId } from "../support/multi-lock-attempt-id.ts";
 import { clientOf, dropRequest, type Instance, isExtension, useVirtualService } from "./virtual-service.ts";
 
 const { startInstance } = useVirtualService();
 const NAMES = ["a", "b", "c"];
 const NO_DEADLINE = { waitMs: Number.POSITIVE_INFINITY };
-const OWN_ID = { attemptId: "attempt-of-mine" };
+const OWN_ID = withAttemptId("attempt-of-mine");
 const NODES_DOWN = { "the service": 0, "every node": 3 } as const;
 
 /** Waits for a busy lock, which is released as the outage starts. A call that outlasts the outage gets the locks. */
@@ -40,10 +41,10 @@ async function acquireDuringOutage(
 // A vote that only a minority receives can end the attempt. So the outcome varies if two nodes are down, or if the
 // caller has its own attempt ID and the nodes come back during a vote.
 describe.each([
-  ["the service", {}],
-  ["the service", OWN_ID],
-  ["every node", {}],
-] as const)("acquireAll through a quorum service that loses %s, with %j", (unreachable, options) => {
+  ["the service", "a generated ID", {}],
+  ["the service", "its own ID", OWN_ID],
+  ["every node", "a generated ID", {}],
+] as const)("acquireAll through a quorum service that loses %s, with %s", (unreachable, _, options) => {
   it("waits through a two-minute outage", async () => {
     const lease = await acquireDuringOutage(unreachable, 120_000, { ...NO_DEADLINE, ...options });
     expect(lease.names).toEqual(NAMES);

@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, it, type Mock, vi } from "vitest";
 import type { Client } from "../../packages/sdk/client/index.ts";
 import type { LockEvent } from "../../packages/sdk/core/index.ts";
 import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
+import { withAttemptId } from "../support/multi-lock-attempt-id.ts";
 import { clientOf, dropRequest, type Instance, useVirtualService } from "./virtual-service.ts";
 
 const { startInstance, connect, singleNode } = useVirtualService();
@@ -32,17 +33,18 @@ describe.each(NAMES)("acquireAll through a quorum service, while %s is held", (b
     client = clientOf({ fetch: fetchService });
   });
 
-  it.each([{}, { attemptId: "attempt-of-mine" }, { maxRequests: 2 }])(
-    "gets the locks if it's released just before the wait ends, with %j",
-    async (options) => {
-      const [lease] = await Promise.all([
-        client.acquireAll(NAMES, { ...options, waitMs: 8000 }),
-        sleep(7900).then(releaseBusyLock),
-      ]);
-      expect(await lease.release()).toBe("released");
-      await expectNoVotes();
-    },
-  );
+  it.each([
+    ["default options", {}],
+    ["its own attempt ID", withAttemptId("attempt-of-mine")],
+    ["maxRequests: 2", { maxRequests: 2 }],
+  ])("gets the locks if it's released just before the wait ends, with %s", async (_, options) => {
+    const [lease] = await Promise.all([
+      client.acquireAll(NAMES, { ...options, waitMs: 8000 }),
+      sleep(7900).then(releaseBusyLock),
+    ]);
+    expect(await lease.release()).toBe("released");
+    await expectNoVotes();
+  });
 
   it.each(["granted", "timeout", "aborted"])(
     "reports its wait once if the outcome is %s",
@@ -94,7 +96,7 @@ describe.each(NAMES)("acquireAll through a quorum service, while %s is held", (b
   it("keeps waiting with its own attempt ID after a poll fails", async () => {
     let isDown = false;
     const cutOffClient = clientOf({ fetch: (request) => (isDown ? dropRequest() : fetchService(request)) });
-    const pendingLease = cutOffClient.acquireAll(NAMES, { attemptId: "attempt-of-mine", ttlMs: 1000 });
+    const pendingLease = cutOffClient.acquireAll(NAMES, withAttemptId("attempt-of-mine", { ttlMs: 1000 }));
     await sleep(100);
     isDown = true;
     await sleep(4000).then(releaseBusyLock);
@@ -111,7 +113,7 @@ describe.each(NAMES)("acquireAll through a quorum service, while %s is held", (b
   });
 
   it("doesn't end the attempt ID of a call that doesn't wait", async () => {
-    const options = { attemptId: "attempt-of-mine", waitMs: 0 };
+    const options = withAttemptId("attempt-of-mine", { waitMs: 0 });
     await expect(client.acquireAll(NAMES, options)).rejects.toMatchObject(TIMEOUT);
     await releaseBusyLock();
     await expectNoVotes();

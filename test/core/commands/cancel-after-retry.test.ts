@@ -8,6 +8,7 @@ import {
 import { storeConnection } from "../../../packages/sdk/core/commands/store-connection.ts";
 import { createLocks, type Store } from "../../../packages/sdk/core/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
+import { withAttemptId } from "../../support/multi-lock-attempt-id.ts";
 import { sleep } from "../fail-open/outage-and-outcome-helpers.ts";
 import { useVirtualQuorum } from "../quorum/support/virtual-quorum.ts";
 
@@ -48,7 +49,7 @@ describe.each([...SINGLE_STORES, { kind: "a quorum", createStore: () => connect(
       const store = createStore();
       const locks = createLocks({ store });
       await failedCall(store).acquireAll(names);
-      const lease = await locks.acquireAll(names, { attemptId, renew: true });
+      const lease = await locks.acquireAll(names, withAttemptId(attemptId, { renew: true }));
       await sleep(180_000);
       await failedCall(store).cancel(names.map(mutex));
       for (const name of names) expect(await locks.tryAcquire(name)).toBeNull();
@@ -72,7 +73,7 @@ it.each(SINGLE_STORES)("a late cancel on $kind spares the lock that a retry wait
   const locks = createLocks({ store });
   await failedCall(store).acquire();
   await locks.acquire("b", { ttlMs: 1000, renew: false });
-  const lease = await locks.acquireAll(["a", "b"], { attemptId });
+  const lease = await locks.acquireAll(["a", "b"], withAttemptId(attemptId));
   await failedCall(store).cancel(["a", "b"].map(mutex));
   expect(await locks.tryAcquire("b")).toBeNull();
   expect(await lease.release()).toBe("released");

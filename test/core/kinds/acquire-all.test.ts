@@ -2,6 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
 import { keysOf } from "../../support/match-requests-by-lock.ts";
+import { withAttemptId } from "../../support/multi-lock-attempt-id.ts";
 import { STALL_MS } from "../../support/timing-tolerance.ts";
 import {
   digestRequests,
@@ -123,24 +124,24 @@ onEveryEngine("acquireAll under faults and contention", (fixture) => {
     expect(await (await waiting).release()).toBe("released");
   });
 
-  it("returns the same lease to another client with the same attemptId, even if the first call waited", async () => {
+  it("returns the same lease to another service instance with the same attempt ID, even if the first call waited", async () => {
     const all = names(2);
     const attemptId = "attempt-for-all";
     const holder = await fixture.client().locks.acquire(all[1] as string);
-    const waiting = fixture.client().locks.acquireAll(all, { attemptId });
+    const waiting = fixture.client().locks.acquireAll(all, withAttemptId(attemptId));
     await untilWaiting(fixture, all[1] as string, 1);
     await holder.release();
     const lease = await waiting;
-    const again = await fixture.client().locks.acquireAll(all, { attemptId, waitMs: 500 });
+    const again = await fixture.client().locks.acquireAll(all, withAttemptId(attemptId, { waitMs: 500 }));
     expect([again.owner, again.fence]).toEqual([lease.owner, lease.fence]);
     await lease.release();
   });
 
-  it("acquires all locks on a retry with the same attemptId if the first client got only one", async () => {
+  it("acquires all locks on a service's retry with the same attempt ID if the first call got only one", async () => {
     const all = names(2);
     const attemptId = "attempt-that-died";
     await fixture.client().locks.acquire(all[0] as string, { attemptId });
-    const lease = await fixture.client().locks.acquireAll(all, { attemptId });
+    const lease = await fixture.client().locks.acquireAll(all, withAttemptId(attemptId));
     expect(await lease.release()).toBe("released");
     expect(await heldOf(fixture, all)).toBe(0);
   });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { FetchFault } from "../../../packages/dev/testing/index.ts";
 import { createLocks, type Store } from "../../../packages/sdk/core/index.ts";
+import { withAttemptId } from "../../support/multi-lock-attempt-id.ts";
 import { sleep } from "../fail-open/outage-and-outcome-helpers.ts";
 import { DOWN, MAX_TTL_MS, useVirtualQuorum } from "./support/virtual-quorum.ts";
 
@@ -57,7 +58,7 @@ describe.each<[string, (store: Store) => Store]>([
     const options = { attemptId: "order-42" };
     for (const acquire of [
       () => client().acquire("a", options),
-      () => client().acquireAll(["b", "c"], options),
+      () => client().acquireAll(["b", "c"], withAttemptId(options.attemptId)),
     ]) {
       await (await acquire()).release();
       await expect(acquire()).rejects.toMatchObject({ code: "attempt-ended" });

@@ -9,7 +9,7 @@ import {
   READ_WRITE_CAPACITY,
   type Target,
 } from "@holdfast/sdk/commands";
-import { mutex } from "@holdfast/sdk/internal";
+import { ATTEMPT_ID_KEY, mutex } from "@holdfast/sdk/internal";
 import type { routes } from "../../protocol/index.ts";
 import type { HandlerInput } from "../instance/handler-types.ts";
 
@@ -73,7 +73,10 @@ export function multiLockRequest(body: AcquireAllBody): LockRequest {
       const reply = await commands.acquireAll(names, claim, toAttemptTerms(body), runOptions);
       return reply.status === "held" ? { ...reply, place: 0 } : reply;
     },
-    wait: (locks, options) => locks.acquireAll(names, options),
+    wait(locks, { attemptId, ...options }) {
+      const acquireOptions = { ...options, [ATTEMPT_ID_KEY]: attemptId };
+      return locks.acquireAll(names, acquireOptions);
+    },
   };
 }
 
