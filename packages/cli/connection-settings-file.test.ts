@@ -76,6 +76,8 @@ describe.each<Encoding>(["UTF-8", "UTF-8 with a BOM", ...UTF_16])("a connection 
 
   it.each([
     "上海 不要在线上",
+    "华南单元",
+    "සූත්‍ර",
     "本番環境の設定です",
     "운영 환경",
     "Рабочая база",
@@ -83,9 +85,9 @@ describe.each<Encoding>(["UTF-8", "UTF-8 with a BOM", ...UTF_16])("a connection 
     "આ મુખ્ય છે",
     "ഊർജ്ജം ഡാറ്റ",
     "doesn’t expire 🔒",
-  ])("is read if a comment and a value say %s", (words) => {
-    const text = `# ${words} HOLDFAST_NAMESPACE=old\r\nHOLDFAST_API_KEY=${words}\r\n`;
-    expect(read(encode(text))).toEqual({ HOLDFAST_API_KEY: words });
+  ])("is read if a comment and another program's value say %s", (words) => {
+    const text = `# ${words}\r\n${FIRST_LINE} # ${words}\r\nTEAM=${words}`;
+    expect(read(encode(text))).toEqual({ HOLDFAST_API_KEY: "s3cret", TEAM: words });
   });
 
   it("is read if it's padded with NULs after its last line", () => {
@@ -110,7 +112,12 @@ it.each([
   for (const { newline, start, nextLine } of STARTS)
     for (const appended of APPENDED_LINES.flatMap((line) => [line, line + newline])) {
       const label = JSON.stringify([start, appended]);
-      expect(read(ENCODERS[first](start), ENCODERS[second](appended)), label).toBe(unreadable(nextLine));
+      // Text that continues a comment can't be told from the comment, and matters only if it has a setting.
+      const onlyExtendsComment =
+        UTF_16.includes(first) && start.endsWith("# production") && !/^[A-Z]/.test(appended);
+      expect(read(ENCODERS[first](start), ENCODERS[second](appended)), label).toEqual(
+        onlyExtendsComment ? { HOLDFAST_API_KEY: "s3cret" } : unreadable(nextLine),
+      );
     }
 });
 
@@ -122,7 +129,7 @@ it("the same lines are read if they're appended in the file's own encoding", () 
       });
 });
 
-it.each(EIGHT_BIT)(
+it.each<Encoding>([...EIGHT_BIT, "UTF-16BE", "UTF-16BE without a BOM"])(
   "a UTF-16 file is rejected if PowerShell appended to it after a line in %s",
   (encoding) => {
     for (const { newline, start, nextLine } of STARTS)
@@ -146,11 +153,10 @@ it("an empty UTF-16 file is rejected if UTF-8 was appended", () => {
   expect(read(withBom(utf16le)(""), utf8(FIRST_LINE))).toBe(unreadable(1));
 });
 
-it("a file that ends in a Chinese character needs a final newline only in UTF-16", () => {
-  const text = `${FIRST_LINE}\n# 上海`;
-  expect(read(withBom(utf16le)(text))).toBe(unreadable(2));
-  expect(read(withBom(utf16le)(`${text}\n`))).toEqual({ HOLDFAST_API_KEY: "s3cret" });
-  expect(read(utf8(text))).toEqual({ HOLDFAST_API_KEY: "s3cret" });
+it("a setting can have characters outside Latin-1 only in UTF-8, where they aren't ambiguous", () => {
+  const lines = ["# 例：HOLDFAST_NAMESPACE=old", "HOLDFAST_API_KEY=上海"];
+  expect(read(utf8(lines.join("\n")))).toEqual({ HOLDFAST_API_KEY: "上海" });
+  for (const line of lines) expect(read(withBom(utf16le)(line))).toBe(unreadable(1));
 });
 
 it("an ANSI file is rejected only if a setting's value isn't ASCII", () => {

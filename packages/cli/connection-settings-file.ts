@@ -1,5 +1,5 @@
 import { closeSync, openSync, readSync } from "node:fs";
-import { legacyHookDecode as decodeByByteOrderMark } from "@exodus/bytes/encoding-lite.js";
+import { legacyHookDecode as decodeByByteOrderMark, getBOMEncoding } from "@exodus/bytes/encoding-lite.js";
 import { parse } from "dotenv";
 import { isDedicatedDatabaseVariable, isHoldfastVariable } from "./env-variable-names.ts";
 import { EXIT, Failure } from "./failures-and-exit-codes.ts";
@@ -45,7 +45,7 @@ export function readConnectionFile(file: string): Record<string, string> {
   const lines = decodeByByteOrderMark(bytes).split(/\r\n?|\n/);
   const lineFailure = (i: number, problem: string) =>
     new Failure(EXIT.config, `--connection: line ${i + 1} of ${JSON.stringify(file)} ${problem}`);
-  const garbledIndex = findGarbledLine(lines, bytes);
+  const garbledIndex = findGarbledLine(lines, getBOMEncoding(bytes)?.startsWith("utf-16") ?? false);
   if (garbledIndex !== -1)
     throw lineFailure(
       garbledIndex,

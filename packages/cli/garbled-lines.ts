@@ -1,38 +1,35 @@
+import { isDatabaseVariable, isHoldfastVariable } from "./env-variable-names.ts";
+
 // A file is decoded in one encoding, so text that was appended in another comes out garbled. dotenv would skip it, or
 // treat it as part of the previous value or comment.
 
-/** Read as UTF-16, each two bytes of UTF-8 or ANSI text become one of these, often a valid Chinese character. */
-const WIDE_CHARACTERS_PATTERN = /[\u0100-\ufefe\uff00-\uffff]+/g;
-/** Every setting's name has such a part, such as `HOLDFAST` or `REST_API`. The bytes of real words almost never do. */
-const SETTING_NAME_PATTERN = /[A-Z_]{8}/;
-/** Requires two other bytes before the line ending, because in some Indic scripts, every second byte is a CR or LF. */
-const LINE_ENDING_PATTERN = /(?:^|[^\r\n]{2})[\r\n]+$/;
+/** Read as UTF-16, text in any other encoding turns into these, often into valid Chinese characters. */
+const WIDE_CHARACTER_PATTERN = /[\u0100-\ufefe\uff00-\uffff]/;
 
-/**
- * Returns the index of the first line that was written in another encoding than it was read in, or -1.
- *
- * @param bytes - The file that `lines` were decoded from.
- */
-export function findGarbledLine(lines: readonly string[], bytes: Uint8Array): number {
+/** Returns the index of the first line that may have been written in another encoding than it was read in, or -1. */
+export function findGarbledLine(lines: readonly string[], isUtf16: boolean): number {
   return lines.findIndex((line, i) => {
-    const isLast = i === lines.length - 1;
     // Read as UTF-8, UTF-16 has a NUL next to each ASCII character. NULs after the last line are only padding.
-    if (line.includes("\0")) return !isLast || /[^\0]/.test(line);
-    // Whatever is appended to UTF-16 leaves a wide character at the very end, where PowerShell writes a newline. It
-    // could be a real character, but guessing wrong would corrupt a value. Only UTF-16 has zero bytes without NULs.
-    if (isLast && /[^\0-\xff]$/.test(line) && bytes.includes(0)) return true;
-    return line.match(WIDE_CHARACTERS_PATTERN)?.some(hidesText) ?? false;
+    if (line.includes("\0")) return i < lines.length - 1 || /[^\0]/.test(line);
+    const wideIndex = line.search(WIDE_CHARACTER_PATTERN);
+    if (wideIndex === -1) return false;
+    const [start, rest] = [line.slice(0, wideIndex), line.slice(wideIndex)];
+    // An editor may have converted a mixed file, which keeps the garbled text.
+    if (!isUtf16) return hidesSetting(rest.replace(/[\0-\xff]/g, ""));
+    // Real text can't be told from garbled text, so it's only accepted where it can't change a setting.
+    const isIgnored = start.includes("#") || (start.includes("=") && !namesSetting(start));
+    return !isIgnored || hidesSetting(rest);
   });
 }
 
-/**
- * Whether the characters' bytes spell a setting or end a line. This finds garbled text that's no longer at the end of a
- * UTF-16 file, because more UTF-16 was appended or an editor converted the file.
- */
-function hidesText(wideCharacters: string): boolean {
-  const bytes = Buffer.from(wideCharacters, "utf16le");
-  const littleEndian = bytes.toString("latin1");
-  const bigEndian = bytes.swap16().toString("latin1");
-  // In big-endian order, common words such as 线上 end in an LF byte.
-  return SETTING_NAME_PATTERN.test(`${littleEndian} ${bigEndian}`) || LINE_ENDING_PATTERN.test(littleEndian);
+/** Whether the text's UTF-16 bytes, in either order, spell the name of a setting. */
+function hidesSetting(text: string): boolean {
+  const bytes = Buffer.from(text, "utf16le");
+  return namesSetting(
+    `${bytes.toString("latin1")} ${bytes.swap16().toString("latin1")}`.replaceAll("\0", ""),
+  );
+}
+
+function namesSetting(text: string): boolean {
+  return text.match(/\w+/g)?.some((name) => isHoldfastVariable(name) || isDatabaseVariable(name)) ?? false;
 }
