@@ -84,7 +84,7 @@ export function checkSignal(signal: unknown, name = "signal"): AbortSignal | und
     typeof throwIfAborted !== "function" ||
     typeof aborted !== "boolean"
   )
-    throw invalid(`${name} must be an AbortSignal.`);
+    throw invalid(`${name} must be an AbortSignal, with throwIfAborted().`);
   return signal as AbortSignal;
 }
 
