@@ -16,7 +16,7 @@ onEveryEngine("the locks guides' advice for slow or late work", (f) => {
   useEmptyDatabase(f);
 
   it.each([1000, 600_000])("every server starts after a crash if the migration takes %i ms", async (ms) => {
-    await f.client().locks.acquire("migrate");
+    await f.client().locks.acquire("migrate", { renew: false });
     const migrate = vi.fn(async () => {}).mockImplementationOnce(() => sleep(ms));
     const start = () =>
       runInlineCall("docs/guides/locks.md", 'locks.request("migrate"', { locks: f.client().locks, migrate });

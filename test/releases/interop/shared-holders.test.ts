@@ -55,7 +55,7 @@ forEachVersionPair("readers and permits held by both versions", (f, { first, sec
     const locks = connect().map((client) => client.readWrite(name));
     const readers = await Promise.all(locks.map((lock) => lock.read.acquire(HOLD)));
     for (const [i, lock] of locks.entries())
-      await expect(lock.upgrade(readers[i] as Lease)).rejects.toMatchObject({ code: "conflict" });
+      await expect(lock.upgrade(readers[i] as Lease)).rejects.toMatchObject({ code: "refused" });
     for (const reader of readers) expect(await reader.release()).toBe("released");
   });
 });

@@ -42,15 +42,27 @@ forEachFixture("renewedMutex", "a renewed lease", (f) => {
 });
 
 forEachFixture("leaseMarks", "lease marks", (f) => {
-  it("canceling an attempt ends its lease only if no other call has received it", async () => {
+  async function cancelFirstCalls(): Promise<void> {
     const { commands } = storeConnection(f.store, "holdfast");
     const terms = { ttlMs: 0, metadata: "", lockDelayMs: 0, claimMs: 0, placeMs: 0, nonce: "-" };
     for (const [name, owner] of Object.entries(f.expected.owners)) {
       const target = { name, kind: "mutex", capacity: 1, weight: 1, mode: "exclusive" } as const;
       await commands.takeBack([target], { attempt: "order-42", owner }, { ...terms, channel: undefined }, {});
     }
+  }
+
+  it("canceling an attempt ends its lease only if no other call has received it", async () => {
+    await cancelFirstCalls();
     expect(await f.locks.tryAcquire("shared")).toBeNull();
     expect(await f.locks.tryAcquire("alone")).not.toBeNull();
+  });
+
+  it("a mark still counts after an earlier build has listed an ended attempt in front of it", async () => {
+    const key = "holdfast:{shared}";
+    const [front, back] = String(await f.command("GET", key)).split(" +");
+    await f.command("SET", key, `${front} ended-attempt,+${back}`, "KEEPTTL");
+    await cancelFirstCalls();
+    expect(await f.locks.tryAcquire("shared")).toBeNull();
   });
 });
 

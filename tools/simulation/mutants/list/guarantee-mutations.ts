@@ -5,8 +5,8 @@ export const GUARANTEE_MUTATIONS: MutationsByFile = {
   "core/calls/shutdown.ts": {
     "close-releases-what-was-handed-over": {
       description: "close() releases a lease on which its adopter relies.",
-      find: "return lease.isHandedOver &&",
-      replace: "return false &&",
+      find: "if (lease.isHandedOver && !shouldKeep(lease)) continue;",
+      replace: "",
       primitive: "semaphore",
       scene: "busy",
       faults: [],
@@ -47,8 +47,8 @@ export const GUARANTEE_MUTATIONS: MutationsByFile = {
   "core/lease/reentrant-lease.ts": {
     "nested-lease-keeps-its-mode": {
       description: "A nested write lease outlives the downgrade of the outermost one.",
-      find: 'return mode === "shared" ? mode : lease.mode;',
-      replace: "return mode;",
+      find: 'return this.#target.mode === "shared" ? "shared" : this.#lease.mode;',
+      replace: "return this.#target.mode;",
       primitive: "rw",
       scene: "busy",
       faults: [],
