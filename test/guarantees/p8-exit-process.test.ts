@@ -41,8 +41,8 @@ onRealEngine("P8 a process that uses locks", (f) => {
       console.log(leadership.signal.reason.reason);`,
       `await locks.request(name, { ttlMs: 5000, renew: { maxHoldMs: 5000 } }, async ({ signal }) => {
         await aborted(signal);
-        console.log(signal.reason.reason);
-      });`,
+        return signal.reason.reason;
+      }).catch((error) => console.log(error.result));`,
     );
     expect(played.map(({ said }) => said)).toEqual([["max-hold"], ["max-hold"]]);
   });
