@@ -38,6 +38,7 @@ export {
   UPSTASH_VARIABLES,
 } from "./core/store/env-vars.ts";
 export { networkFailure } from "./core/store/fetch-failure.ts";
+export { uniqueRequestHeader } from "./core/store/http-request.ts";
 export { maskToken, safeErrorMessage, withExplanation } from "./core/store/redact-secrets.ts";
 export { withTimeLimit } from "./core/store/request-timeout.ts";
 export { KEY_LOCKING_UNSUPPORTED_ERROR } from "./core/store/script-runner.ts";

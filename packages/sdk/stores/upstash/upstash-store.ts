@@ -1,6 +1,7 @@
 import type { Redis } from "@upstash/redis";
 import { parseUrl } from "../../core/parse-url.ts";
 import { describeCloudflareError, isOutageStatus } from "../../core/store/cloudflare-error.ts";
+import { uniqueRequestHeader } from "../../core/store/http-request.ts";
 import {
   checkEncrypted,
   createStore,
@@ -18,11 +19,13 @@ import {
 } from "../../core/store/index.ts";
 import { notConfiguredError } from "../../core/store/missing-config-errors.ts";
 import { redactToken, withExplanation } from "../../core/store/redact-secrets.ts";
+import { KEY_LOCKING } from "../../core/store/store.ts";
 import {
   applySyncToken,
-  preserveSyncToken,
-  type SyncTokenRequester,
+  backgroundSignals,
+  protectSyncToken,
   sendsSyncToken,
+  type UpstashRequester,
 } from "./read-your-writes-token.ts";
 import { createStatusFinder, type FindStatus, type RestEndpoint } from "./recover-http-status.ts";
 
@@ -35,11 +38,12 @@ export type UpstashStoreOptions = StoreTiming;
  * URL and token. With a custom requester (`new Redis({ request })`), they poll instead.
  *
  * Unless you set `readYourWrites: false`, the client receives the lock's sync token, so a holder that reads through it
- * usually sees the previous holder's writes, even from a replica. To get that token, waiters confirm even short leases,
- * which costs a round trip. This isn't a guarantee, because a slow response, even to a renewal, can replace the token
- * with an older one. Where a stale read would cause harm, use `locks.update`, `locks.transaction`, or a guard.
+ * sees the previous holder's writes, even from a replica. To get that token, waiters confirm even short leases, which
+ * costs a round trip. While your own calls overlap, the client keeps the token from whichever response arrives last,
+ * which can be an older one. Where a stale read would cause harm, use `locks.update`, `locks.transaction`, or a guard.
  *
- * The store also changes your client to ignore an empty sync token, so an aborted request doesn't erase the last one.
+ * The store also changes your client so that neither an aborted request nor a slow response to a renewal or release
+ * replaces its latest sync token.
  *
  * The client's errors omit the HTTP status. After an unrecognized error from a proxy, the store sends a `PING` directly
  * to the client's URL to find out whether the server is down.
@@ -56,11 +60,15 @@ export type UpstashStoreOptions = StoreTiming;
 export function upstashStore(redis: UpstashRedis, options: UpstashStoreOptions = {}): Store {
   const requester = findRequester(redis);
   const endpoint = findEndpoint(requester);
+  const send = createTransportSend(requester, endpoint && createStatusFinder(endpoint));
   const store = createStore(
     {
       maker: "upstashStore",
       check: () => checkCredentials(requester),
-      send: createTransportSend(requester, endpoint && createStatusFinder(endpoint)),
+      send(commands, getSignal) {
+        if (commands.every(isBackgroundCommand)) backgroundSignals.add(getSignal());
+        return send(commands, getSignal);
+      },
       opensConnections: true,
       ...describeServer(requester),
       listen: endpoint && restListen(endpoint.fetch, endpoint.url, endpoint.token),
@@ -68,8 +76,37 @@ export function upstashStore(redis: UpstashRedis, options: UpstashStoreOptions =
     },
     options,
   );
-  if (requester.readYourWrites && isHttpClient(requester)) preserveSyncToken(requester);
-  return sendsSyncToken(requester) ? { ...store, syncsReads: true } : store;
+  if (requester.readYourWrites && isHttpClient(requester)) protectSyncToken(requester);
+  if (!sendsSyncToken(requester)) return store;
+  return {
+    ...store,
+    syncsReads: true,
+    run(script, ...rest) {
+      const { name, digest, keyLockingDigest, source } = script;
+      if (BACKGROUND_SCRIPT_NAMES.includes(name) && !backgroundScripts.has(digest))
+        for (const form of [digest, keyLockingDigest, source, KEY_LOCKING + source])
+          backgroundScripts.add(form);
+      return store.run(script, ...rest);
+    },
+  };
+}
+
+/** Scripts that can run while the app does something else. They write none of its data, so no read needs their token. */
+const BACKGROUND_SCRIPT_NAMES = [
+  "extend",
+  "release",
+  "cancel",
+  "withdraw-vote",
+  "withdraw-start",
+  "withdraw-job-start",
+  "membership",
+];
+
+/** Their digests and sources, collected as they run. Importing them would add the scripts to every bundle. */
+const backgroundScripts: Set<string | undefined> = /* @__PURE__ */ new Set();
+
+function isBackgroundCommand([name, script]: readonly string[]): boolean {
+  return name === "WAIT" || backgroundScripts.has(script);
 }
 
 /**
@@ -77,11 +114,6 @@ export function upstashStore(redis: UpstashRedis, options: UpstashStoreOptions =
  * another copy of the package.
  */
 export type UpstashRedis = Pick<Redis, "eval" | "evalsha" | "pipeline">;
-
-/** Mirrors `Requester` in `@upstash/redis`. */
-interface UpstashRequester extends SyncTokenRequester {
-  request(request: { path?: string[]; body: readonly unknown[]; signal: AbortSignal }): Promise<unknown>;
-}
 
 /**
  * Returns the client's requester, which leaves commands and replies unmodified. The requester is in `redis.client`, a
@@ -134,7 +166,11 @@ function createTransportSend(
       otherCommands.length > 0 ? { path: ["pipeline"], body: commands } : { body: firstCommand };
     const token = findToken(requester);
     try {
-      const response = await requester.request({ ...request, signal: getSignal() });
+      const response = await requester.request({
+        ...request,
+        headers: uniqueRequestHeader(),
+        signal: getSignal(),
+      });
       applySyncToken(requester);
       return redactToken(restReplies(response, commands.length) ?? [INVALID_RESPONSE], token);
     } catch (error) {
