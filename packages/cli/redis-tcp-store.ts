@@ -1,6 +1,7 @@
 import type { Store } from "@holdfast/sdk";
 import { abortAfter } from "./background-work.ts";
 import { EXIT, Failure } from "./failures-and-exit-codes.ts";
+import { refusePartialScans } from "./refuse-partial-scans.ts";
 
 /** Loads ioredis on demand, since most users don't need it. */
 export async function loadIoredis(): Promise<
@@ -61,5 +62,5 @@ export async function tcpStore(
       `the Redis server at HOLDFAST_REDIS_URL cannot be reached${codeSuffix}.`,
     );
   }
-  return { store: ioredisStore(client), end: () => client.disconnect() };
+  return { store: refusePartialScans(ioredisStore(client), client), end: () => client.disconnect() };
 }

@@ -3,8 +3,13 @@ import { createServer } from "node:http";
 import { type AddressInfo, connect } from "node:net";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
-import { redisServerPath, startRedisServer } from "../../packages/dev/testing/node/index.ts";
+import {
+  redisServerPath,
+  startRedisCluster,
+  startRedisServer,
+} from "../../packages/dev/testing/node/index.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
+import { startSingleAddressCluster } from "../support/single-address-cluster.ts";
 import { setupCli } from "./cli.ts";
 
 onRealEngine("CLI connection settings", (fixture) => {
@@ -40,6 +45,29 @@ onRealEngine("CLI connection settings", (fixture) => {
       expect(await run({ ...vercel(), ...env })).toMatchObject({
         code: 69,
         err: "holdfast: the Redis server at HOLDFAST_REDIS_URL cannot be reached (ECONNREFUSED).\n",
+      });
+    },
+  );
+
+  it.skipIf(redisServerPath() === null)("ls refuses to list one node of a Redis Cluster", async () => {
+    await using cluster = await startRedisCluster();
+    for (const { url } of cluster.masters)
+      expect(await cli.run(["ls"], { env: { HOLDFAST_REDIS_URL: url } })).toMatchObject({
+        code: 78,
+        out: "",
+        err: expect.stringContaining("one node of a Redis Cluster"),
+      });
+  });
+
+  it.skipIf(redisServerPath() === null)(
+    "ls lists a cluster that serves every slot from one address",
+    async () => {
+      await using redis = await startSingleAddressCluster();
+      const env = { HOLDFAST_REDIS_URL: redis.url };
+      await run(env);
+      expect(await cli.run(["ls"], { env })).toMatchObject({
+        code: 0,
+        out: expect.stringContaining("mutex"),
       });
     },
   );

@@ -1,4 +1,5 @@
 import { HoldfastError } from "../errors.ts";
+import type { Lease } from "../lease/lease.ts";
 import type { RunOptions, Store } from "../store/store.ts";
 import { decodeInteger, decodeList, decodeString, malformedReplyError } from "./decode-replies.ts";
 import { guardScript } from "./scripts.generated.ts";
@@ -29,7 +30,19 @@ export interface GuardReply {
   readonly value: string | null;
 }
 
-export type GuardCommand = (request: GuardRequest, options: RunOptions) => Promise<GuardReply>;
+/** Tells a store that keeps each namespace's values apart where to find those that `update` wrote. */
+export interface GuardCaller {
+  /** The guard's `namespace` option. */
+  readonly namespace: string | undefined;
+  /** Set if the caller passed a lease instead of its fencing token. */
+  readonly lease: Lease | undefined;
+}
+
+export type GuardCommand = (
+  request: GuardRequest,
+  options: RunOptions,
+  caller?: GuardCaller,
+) => Promise<GuardReply>;
 
 /** A store that implements the guard directly, as `CommandStore` does for locks. */
 export interface GuardStore extends Store {

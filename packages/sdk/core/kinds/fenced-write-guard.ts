@@ -3,6 +3,7 @@ import { type Clock, checkClock, systemClock } from "../clock.ts";
 import { type GuardAction, type GuardReply, guardCommand } from "../commands/fenced-write-guard-command.ts";
 import { invalid } from "../errors.ts";
 import type { Lease } from "../lease/lease.ts";
+import { checkNamespace } from "../lock-names-and-keys.ts";
 import { randomToken } from "../random-token.ts";
 import { chooseStore, STORE_OPTION_NAMES, type StoreOption } from "../store/choose-store.ts";
 import { checkKeepsValues } from "../store/wrong-redis-client-error.ts";
@@ -15,6 +16,11 @@ export interface GuardOptions extends StoreOption {
    * are no longer rejected. Range: 60,000 to 2,592,000,000 ms (30 days). Default: 604,800,000 (7 days).
    */
   readonly keepMs?: number;
+  /**
+   * On a Durable Object, the namespace whose `update` values the guard shares. Default: the namespace of the lease that
+   * you pass to a call, or `holdfast` if you pass only a token. Other stores share values across namespaces.
+   */
+  readonly namespace?: string | undefined;
   /** Overrides the platform's random number source in tests. */
   readonly clock?: Clock;
 }
@@ -99,13 +105,14 @@ export interface Guard {
  */
 export function createGuard(options: GuardOptions = {}): Guard {
   const store = chooseStore("createGuard", options);
-  const { keepMs = 7 * DAY_MS, clock = systemClock } = checkKnown(
-    options,
-    [...STORE_OPTION_NAMES, "keepMs", "clock"],
-    "createGuard option",
-  );
+  const {
+    keepMs = 7 * DAY_MS,
+    namespace,
+    clock = systemClock,
+  } = checkKnown(options, [...STORE_OPTION_NAMES, "keepMs", "namespace", "clock"], "createGuard option");
   checkKeepsValues("createGuard", store);
   checkMs("keepMs", keepMs, 60_000, 30 * DAY_MS);
+  if (namespace !== undefined) checkNamespace(namespace);
   checkClock(clock);
   const runGuardCommand = guardCommand(store);
   let writerId = "";
@@ -113,9 +120,10 @@ export function createGuard(options: GuardOptions = {}): Guard {
 
   function sendGuardCommand(
     key: string,
-    { fence, signal }: GuardedDeleteOptions,
+    options: GuardedDeleteOptions,
     action: GuardAction,
   ): Promise<GuardReply> {
+    const { fence, signal } = options;
     checkWhole("fence", fence, 1, Number.MAX_SAFE_INTEGER);
     checkSignal(signal);
     const fenceKey = buildFenceKey(key);
@@ -123,6 +131,7 @@ export function createGuard(options: GuardOptions = {}): Guard {
     return runGuardCommand(
       { key, fenceKey, keepMs, fence, writer: writerId, number: ++requestCount, action },
       { signal },
+      { namespace, lease: isLease(options) ? options : undefined },
     );
   }
 
@@ -160,8 +169,11 @@ export function createGuard(options: GuardOptions = {}): Guard {
 
 /** Accepts any kind of lease as the options, including a nested lease, whose members would look like unknown options. */
 function checkOptions<T extends object>(options: T, knownKeys: readonly string[], optionLabel: string): T {
-  const isLease = typeof (options as Partial<Lease> | undefined)?.remainingMs === "function";
-  return isLease ? options : checkKnown(options, knownKeys, optionLabel);
+  return isLease(options) ? options : checkKnown(options, knownKeys, optionLabel);
+}
+
+function isLease(options: object): options is Lease {
+  return typeof (options as Partial<Lease> | undefined)?.remainingMs === "function";
 }
 
 const MAX_KEY_LENGTH = 512;

@@ -16,6 +16,7 @@ import {
   unexpectedResponseError,
 } from "./classify-errors.ts";
 import type { DurableObjectStub, HoldfastBinding } from "./cloudflare-types.ts";
+import { guardAcrossObjects, rememberUpdatedKey } from "./guard-across-objects.ts";
 import { checkNotOverloaded, clearOverload, recordOverload } from "./overload-cooldown.ts";
 import { encodeTaggedJson } from "./type-preserving-json.ts";
 import {
@@ -35,7 +36,8 @@ const REQUEST_TIMEOUT_MS = 5000;
  * Creating it performs no I/O, so you can do so per request or at module scope.
  *
  * Each namespace is one object, which runs commands one at a time. To scale out, use multiple namespaces. `update`
- * values are stored in their lock's object, and guard values in the default namespace's object.
+ * values are stored in their lock's object. Guards use the default namespace's object, and also that of their lease or
+ * `namespace` option, which takes a second request.
  *
  * It supports the same features as `memoryStore()`. `transaction`, custom scripts, quorums, the lock service, and the
  * CLI require Redis.
@@ -72,6 +74,7 @@ export function durableObjectStore(binding: HoldfastBinding | Store): Store {
     ...createCommandStore("durableObjectStore()", (commandCall, options) =>
       sendCommand(binding, commandCall, options),
     ),
+    ...guardAcrossObjects(binding),
     subscribe: createSubscribe(systemClock, REQUEST_TIMEOUT_MS, (...listenArgs) =>
       listenToChannel(binding, ...listenArgs),
     ),
@@ -90,6 +93,7 @@ async function sendCommand(
   options: RunOptions,
 ): Promise<unknown> {
   checkBinding(binding);
+  rememberUpdatedKey(binding, commandCall);
   const requestInit = { method: "POST", headers: versionHeaders(), body: encodeTaggedJson(commandCall) };
   const { status, version, text } = await withRetries(
     systemClock,
