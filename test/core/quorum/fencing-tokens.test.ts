@@ -39,13 +39,17 @@ describeQuorum("fencing tokens on a quorum", 3, (f) => {
     return { namespace };
   };
 
-  it("new tokens exceed the highest token that any node had when foundQuorum added the other nodes", async () => {
+  it("new tokens exceed the highest token that any node had when the other nodes joined", async () => {
     const known = Date.now() * 1000 + HOUR_MICROS;
     const namespace = f.name();
     await f.nodes[0]?.gateway.command("SET", `${namespace}:member`, `voting epoch 0 0 ${known} 10 -`);
-    const { locks, networks } = f.client(await newNamespace(namespace));
+    const { locks, networks, store } = f.client({ namespace, maxTtlMs: 1000 });
+    await vi.waitFor(async () => {
+      await locks.tryAcquire(f.name(), { ttlMs: 1000 });
+      expect((await store.health()).filter(({ state }) => state !== "voting")).toEqual([]);
+    }, 20_000);
     networks[0]?.fail({ action: "hang", times: Number.POSITIVE_INFINITY });
-    expect((await locks.acquire("a")).fence).toBeGreaterThan(known);
+    expect((await locks.acquire("a", { ttlMs: 1000 })).fence).toBeGreaterThan(known);
   });
 
   /** Acquires a free lock and counts the voting scripts sent. */

@@ -51,7 +51,7 @@ describeQuorum("a quorum node that lost its data", 3, (f) => {
       code: "unavailable",
       message: expect.stringMatching(/node-1: new or restarted.*for at least 60 s.*; node-2: no response/),
     });
-    await foundQuorum(f.client().stores);
+    await expect(foundQuorum(f.client().stores)).rejects.toThrow("node-1 can't vote yet");
     await (await f.client().locks.acquire(f.name())).release();
   });
 

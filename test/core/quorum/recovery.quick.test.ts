@@ -1,7 +1,6 @@
 import { expect, it } from "vitest";
-import type { FetchFault } from "../../../packages/dev/testing/index.ts";
 import { voteScript } from "../../../packages/sdk/core/commands/scripts.generated.ts";
-import { createLocks, foundQuorum, quorumStore, type Store } from "../../../packages/sdk/core/index.ts";
+import { createLocks, quorumStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { runsScript } from "../../cron/client-helpers.ts";
 import { sleep } from "../fail-open/outage-and-outcome-helpers.ts";
 import { DOWN, MAX_TTL_MS, UNAVAILABLE, useVirtualQuorum } from "./support/virtual-quorum.ts";
@@ -50,19 +49,4 @@ it("a node that lost its data votes again only after learning the highest token 
   }
   const second = await connect({ 0: { ...DOWN, when: runsScript(voteScript) } }).locks.acquire("a");
   expect(second.fence).toBeGreaterThan(first.fence);
-});
-
-it("foundQuorum rejects if a node responds at first but can't be admitted", async () => {
-  // Only the admission has an empty argument: the epoch.
-  const when: FetchFault["when"] = (commands) => commands.flat().includes("");
-  await expect(
-    foundQuorum(connect({ 2: { ...DOWN, when } }).stores, { namespace: "new" }),
-  ).rejects.toMatchObject(UNAVAILABLE);
-  await foundQuorum(connect().stores, { namespace: "new" });
-});
-
-it("foundQuorum rejects if it can't read a node's highest token", async () => {
-  const when: FetchFault["when"] = (commands) => !commands.flat().includes("");
-  await expect(foundQuorum(connect({ 2: { ...DOWN, when } }).stores)).rejects.toMatchObject(UNAVAILABLE);
-  await foundQuorum(connect().stores);
 });

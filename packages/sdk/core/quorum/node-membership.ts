@@ -5,7 +5,7 @@ import type { RunOptions } from "../store/store.ts";
 import type { Quorum, QuorumClient, QuorumNode } from "./quorum.ts";
 import { createRequestRound, sendToAllNodes } from "./send-to-nodes.ts";
 
-interface NodeMembership {
+export interface NodeMembership {
   /** Changes whenever the node may have lost data. */
   readonly epoch: string;
   readonly canVote: boolean;
@@ -13,6 +13,13 @@ interface NodeMembership {
   readonly barredForMs: number;
   /** An upper bound on every fencing token the node has seen. */
   readonly maxFence: number;
+  /** When the epoch and its waiting period began, on the node's clock. 0 if the node votes. */
+  readonly epochStart: number;
+  readonly epochAgeMs: number;
+  /** The greatest `maxTtlMs` that the node has seen, which is the length of its waiting period. */
+  readonly maxTtlMs: number;
+  /** Whether the node remembers being part of a quorum, even if it has restarted since. */
+  readonly hasJoined: boolean;
 }
 
 /** Script arguments for starting a new epoch if the node lost its membership (`membership.lua`). */
@@ -21,8 +28,10 @@ export function newEpochScriptArgs({ nextEpochName, maxTtlMs, restarts }: Quorum
 }
 
 interface NodeAdmission {
-  /** The epoch to admit. "" admits any epoch, even during the node's waiting period. */
+  /** The epoch to admit. A request that arrives after the node has lost its data again does nothing. */
   readonly epoch: string;
+  /** For a new quorum only: admits the node during its waiting period, if the epoch began at this time. */
+  readonly epochStart?: number;
   /** The node only votes with fencing tokens above this value. */
   readonly minFence: number;
 }
@@ -36,14 +45,21 @@ export async function readMembership(
 ): Promise<NodeMembership> {
   const args = newEpochScriptArgs(quorum);
   if (admission) args.push(admission.epoch, String(admission.minFence));
+  if (admission?.epochStart !== undefined) args.push(String(admission.epochStart));
   const reply = await store.run(membershipScript, [quorum.membershipKey], args, options);
   checkReadable(quorum.membershipKey, decodeList(reply));
-  const [epoch, votingState, recoveryWaitMs, maxFence] = decodeList(reply);
+  const [epoch, votingState, recoveryWaitMs, maxFence, now, epochStart, maxTtlMs, recordedFence] =
+    decodeList(reply);
+  const canVote = decodeString(votingState) === "voting";
   return {
     epoch: decodeString(epoch),
-    canVote: decodeString(votingState) === "voting",
+    canVote,
     barredForMs: decodeInteger(recoveryWaitMs),
     maxFence: decodeInteger(maxFence),
+    epochStart: decodeInteger(epochStart),
+    epochAgeMs: decodeInteger(now) - decodeInteger(epochStart),
+    maxTtlMs: decodeInteger(maxTtlMs),
+    hasJoined: canVote || decodeInteger(recordedFence) > 0,
   };
 }
 
