@@ -203,6 +203,18 @@ describe("API key permissions for once() keys", () => {
     }, WAIT_OPTIONS);
   });
 
+  it("inspect shows a key's state with only locks:read, but --result exits with code 77", async () => {
+    const key = service.name();
+    await once()(key, () => "card 4242");
+    const env = throughService((await newKey(["locks:read"], [""])).key);
+    expect((await cli.run(["inspect", key], { env })).out).toContain("remembered");
+    expect(await cli.run(["inspect", key, "--result"], { env })).toMatchObject({
+      code: 77,
+      out: "",
+      err: expect.stringContaining("locks:acquire or locks:admin"),
+    });
+  });
+
   it("inspect and break cause no 403 responses if the API key cannot read once() keys", async () => {
     const statuses: unknown[] = [];
     await using watched = await startService({

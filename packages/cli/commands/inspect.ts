@@ -83,8 +83,8 @@ async function showLockOrKey(
     const lock = await locks.inspect(canOnlyReadOnceLock ? onceLockName : name);
     const reports = await findOnceKeys(once, name, options.result).catch((error: unknown) => {
       // Still show the lock if the `once` lookup fails. That happens if the Redis user can only read locks, or if the
-      // lock service can reach only its quorum nodes.
-      if (!(error instanceof HoldfastError)) throw error;
+      // lock service can reach only its quorum nodes. With `--result`, the lock alone would suggest that none is stored.
+      if (!(error instanceof HoldfastError) || options.result) throw error;
       warnOnce(error.message);
       return [];
     });

@@ -43,7 +43,7 @@ export async function explainKey(
     let reply = await commands.look(request, options);
     // The lock service includes an outline of the response even if results weren't requested. Databases don't,
     // so in that case, request the full response.
-    if (!request.results && lacksStoredResponse(key, reply.records[0]))
+    if (!request.results && lacksStoredResponse(key, reply.records[0]) && reply.records[0]?.remembered)
       reply = await commands.look({ ...request, results: true }, options);
     [keyRecord] = reply.records;
     return reply;
@@ -91,17 +91,13 @@ function replayDecompressed(storedResponse: StoredResponse): Promise<Response> {
   return replayResponse(storedResponse, { headers: new Headers() });
 }
 
-const REDACTED_MESSAGE =
-  "To see this response's body and headers, your API key also needs locks:acquire or locks:admin.";
-
 async function toReadableResult(
   json: string,
   resultTypes: string | undefined,
   responseSummary: ResponseSummary | undefined,
 ): Promise<ReadableResult> {
   try {
-    const { status, headers, redacted } = JSON.parse(json);
-    if (responseSummary && redacted) return { text: REDACTED_MESSAGE };
+    const { status, headers } = JSON.parse(json);
     const result = decodeResult(json, resultTypes);
     const response = responseSummary ? await replayDecompressed(result as StoredResponse) : result;
     if (!isResponse(response) || response.body === null) return { text: json };

@@ -89,9 +89,9 @@ export function invalidToken(detail: string): Problem {
   return unauthorized(`${REALM}, error="invalid_token"`, detail);
 }
 
-export function missingScope(scope: Scope): Problem {
+export function missingScope(scope: Scope, detail = `This request requires the ${scope} scope.`): Problem {
   const challenge = `${REALM}, error="insufficient_scope", scope="${scope}"`;
-  return new Problem("forbidden", `This request requires the ${scope} scope.`, {
+  return new Problem("forbidden", detail, {
     headers: { "www-authenticate": challenge },
   });
 }

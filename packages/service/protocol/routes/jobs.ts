@@ -45,7 +45,7 @@ export const jobRoutes = {
   }),
   lookAtTasks: defineRoute("post", "/v1/tasks/look", "lookAtTasks", "Get occurrence records", {
     description:
-      "Reading the body and headers of a response stored by `idempotent` also requires `locks:acquire` or `locks:admin`. If you have neither scope, or request only `details`, `result` contains `redacted: true` instead of the body and headers.",
+      "`results` also requires `locks:acquire` or `locks:admin`. If you request only `details` of a key used by `idempotent`, `result` contains `redacted: true` instead of the body and headers.",
     ...requiresScope("locks:read", "Jobs"),
     request: { body: jsonBody(tasks.readTasksBody) },
     responses: {

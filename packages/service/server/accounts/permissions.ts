@@ -18,7 +18,7 @@ function hasScope({ scopes }: Principal, scope: Scope): boolean {
   return scopes.includes(scope) || (scope === "locks:take-over" && scopes.includes("locks:admin"));
 }
 
-export function canReadResponses(principal: Principal): boolean {
+export function canReadResults(principal: Principal): boolean {
   return hasScope(principal, "locks:acquire") || hasScope(principal, "locks:admin");
 }
 

@@ -1,6 +1,6 @@
 import { gzipSync } from "node:zlib";
 import { restStore } from "@holdfast/sdk";
-import { type CronCommands, storeCommands } from "@holdfast/sdk/cron";
+import { type CronCommands, createCron, storeCommands } from "@holdfast/sdk/cron";
 import { idempotent, onceKeyOfRequest } from "@holdfast/sdk/idempotency";
 import { explainKey } from "@holdfast/sdk/internal";
 import { createOnce } from "@holdfast/sdk/once";
@@ -29,6 +29,7 @@ async function shop(handler: () => Response) {
     keyWith,
     key: await onceKeyOfRequest("Bearer ann", "order-7"),
     once: createOnce(connection),
+    cron: createCron(connection),
     database: storeCommands(connection.store, connection.namespace),
     send: (body = "") => wrapped(new Request("https://shop.test/", { method: "POST", headers, body })),
   };
@@ -39,33 +40,45 @@ test.each<[Scope[], boolean]>([
   [["locks:take-over"], false],
   [["locks:acquire"], true],
   [["locks:admin"], true],
-])("stored HTTP responses need more than locks:read (plus %j, allowed: %s)", async (scopes, isAllowed) => {
-  const { key, send, keyWith } = await shop(answer);
+])("stored results need more than locks:read (plus %j, allowed: %s)", async (scopes, isAllowed) => {
+  const { app, key, once, cron, send, keyWith } = await shop(answer);
   await send();
-  const caller = await keyWith("locks:read", ...scopes);
-  const tasks = [{ once: key }, { once: key }];
+  await once("token", () => PRIVATE);
+  await once(`${key}:lookalike`, () => PRIVATE);
+  await cron.run({ job: "report", occurrence: "a" }, () => PRIVATE);
+  const { token } = await keyWith("locks:read", ...scopes);
+  const tasks = [
+    { once: key },
+    { once: "token" },
+    { once: `${key}:lookalike` },
+    { job: "report", occurrence: "a" },
+  ];
   for (const results of [true, false])
-    for (const details of [true, false]) {
-      const found = JSON.stringify(await caller.look({ tasks, results, details }, {}));
-      expect(found.includes(PRIVATE)).toBe(isAllowed && results);
-    }
-  expect((await explainKey(caller, key, { withResult: true }))?.readable).toMatchObject(
-    isAllowed ? { body: PRIVATE } : { text: expect.stringContaining("locks:admin") },
-  );
+    for (const details of [true, false])
+      for (const task of tasks) {
+        const body = { tasks: [task, task], results, details };
+        const { status, text } = await sendAndWait(app, "POST", "/v1/tasks/look", { token, body });
+        expect(status).toBe(results && !isAllowed ? 403 : 200);
+        expect(text.includes(PRIVATE)).toBe(isAllowed && results);
+        if (status === 403) expect(text).toContain("locks:acquire or locks:admin");
+      }
 });
 
-test("locks:read cannot read a stored response through a superseded copy, a forgotten key, or other routes", async () => {
-  const { app, key, once, send, keyWith } = await shop(() => answer(422));
+test("locks:read cannot read a stored result through a superseded copy, a forgotten key, or other routes", async () => {
+  const { app, key, once, cron, send, keyWith } = await shop(() => answer(422));
+  await once("token", () => PRIVATE);
+  await cron.run({ job: "report", occurrence: "a" }, () => PRIVATE);
   await send("wrong");
   const { result } = (await once.peek(key)) as { result: { fingerprint: string } };
   await send("corrected");
   const { token, look } = await keyWith("locks:read");
   const read = async (name: string) =>
-    JSON.stringify(await look({ tasks: [{ once: name }], results: true }, {}));
+    JSON.stringify(await look({ tasks: [{ once: name }], results: false, details: true }, {}));
   const copy = `${key}:${result.fingerprint}`;
   expect(JSON.stringify(await once.peek(copy))).toContain(PRIVATE);
   expect(await read(copy)).not.toContain(PRIVATE);
-  for (const path of ["locks", `locks/once:${key}`, "jobs", `jobs/${key}`, "history", "stuck", "overview"])
+  const lockPaths = ["locks", `locks/once:${key}`, "locks/once:token", "history", "stuck", "overview"];
+  for (const path of [...lockPaths, "jobs", `jobs/${key}`, "jobs/report"])
     expect(await sendAndWait(app, "GET", `/v1/${path}`, { token })).toMatchObject({
       status: 200,
       text: expect.not.stringContaining(PRIVATE),
@@ -74,9 +87,9 @@ test("locks:read cannot read a stored response through a superseded copy, a forg
   expect(await read(key)).not.toContain(PRIVATE);
 });
 
-test("locks:read can read once() results, even under a key that looks like an idempotent request's key", async () => {
+test("explainKey shows once() results, even under a key that looks like an idempotent request's key", async () => {
   const { key, once, keyWith } = await shop(answer);
-  const reader = await keyWith("locks:read");
+  const reader = await keyWith("locks:read", "locks:admin");
   const explain = (name: string) => explainKey(reader, name, { withResult: true });
   await once(key, () => ({ status: 200, page: 1 }));
   expect((await explain(key))?.readable).toEqual({ text: '{"status":200,"page":1}' });
@@ -86,6 +99,14 @@ test("locks:read can read once() results, even under a key that looks like an id
   }
   await once("binary", () => new Response(Uint8Array.of(255)));
   expect((await explain("binary"))?.readable).toEqual({ text: expect.stringContaining("/w==") });
+});
+
+test("locks:read can see that a once() result is stored under a key that looks like a request's", async () => {
+  const { key, once, keyWith } = await shop(answer);
+  await once(key, () => PRIVATE);
+  const explained = await explainKey(await keyWith("locks:read"), key);
+  expect(explained).toMatchObject({ state: "remembered" });
+  expect(JSON.stringify(explained)).not.toContain(PRIVATE);
 });
 
 function fail(): never {
