@@ -22,7 +22,7 @@ function read(...parts: Uint8Array[]): Record<string, string> | string {
 
 /** The whole message, so a test that matches it also shows that no secret is printed. */
 const unreadable = (line: number) =>
-  `78 --connection: line ${line} of FILE is unreadable. The file seems to mix encodings, such as UTF-8 and UTF-16, or to be UTF-16 without a byte order mark. Recreate it as UTF-8, and retype any garbled text.`;
+  `78 --connection: line ${line} of FILE is unreadable. The file seems to mix encodings, or to be UTF-16 without a byte order mark or with ambiguous characters. Recreate it as UTF-8, and retype any garbled text.`;
 
 type Encode = (text: string) => Buffer;
 const utf8: Encode = (text) => Buffer.from(text);
@@ -85,6 +85,7 @@ describe.each<Encoding>(["UTF-8", "UTF-8 with a BOM", ...UTF_16])("a connection 
     "આ મુખ્ય છે",
     "ഊർജ്ജം ഡാറ്റ",
     "doesn’t expire 🔒",
+    "don’t change HOLDFAST_NAMESPACE",
   ])("is read if a comment and another program's value say %s", (words) => {
     const text = `# ${words}\r\n${FIRST_LINE} # ${words}\r\nTEAM=${words}`;
     expect(read(encode(text))).toEqual({ HOLDFAST_API_KEY: "s3cret", TEAM: words });
@@ -147,6 +148,19 @@ it.each([
 ])("a mixed %s file is still rejected after an editor converts it to UTF-8", (label, encode) => {
   const mixed = Buffer.concat([withBom(encode)(`${FIRST_LINE}\n# note`), utf8("HOLDFAST_NAMESPACE=app")]);
   expect(read(utf8(`${new TextDecoder(label).decode(mixed)}\n`))).toBe(unreadable(2));
+});
+
+it.each(["# 生产环境", "# ほんばん", "CITY=上海"])(
+  "a UTF-16 file that ends in %s is rejected if a UTF-8 setting was appended",
+  (line) => {
+    for (const setting of ["HOLDFAST_NAMESPACE=shop\r\n", "\nholdfast_namespace=shop"])
+      expect(read(withBom(utf16le)(line), utf8(setting))).toBe(unreadable(1));
+  },
+);
+
+it("a setting is rejected if it was appended to another value without a newline", () => {
+  expect(read(utf8("PORT=3000HOLDFAST_NAMESPACE=shop"))).toMatch(/line 1 .* Write it as HOLDFAST_NAMESPACE=/);
+  expect(read(utf8("PORT=3000\nHOLDFAST_NAMESPACE=shop"))).toMatchObject({ HOLDFAST_NAMESPACE: "shop" });
 });
 
 it("an empty UTF-16 file is rejected if UTF-8 was appended", () => {

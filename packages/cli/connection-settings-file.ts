@@ -13,6 +13,8 @@ const ANY_NAME_PATTERN = new RegExp(NAME_REGEX_SOURCE, "gu");
  * reads `B=2` as part of the value of `A`.
  */
 const LATER_ASSIGNMENT_PATTERN = new RegExp(String.raw`(?<=[\s;])${NAME_REGEX_SOURCE}(?==)`, "gu");
+/** Matches a setting that was appended to a file without a final newline, as in `PORT=3000HOLDFAST_NAMESPACE=shop`. */
+const JOINED_ASSIGNMENT_PATTERN = /(?:HOLDFAST|UPSTASH|KV)_[A-Z_]{1,40}(?==)/g;
 const ASSIGNED_NAME_PATTERN = new RegExp(
   String.raw`^([ \t]*(?:export[ \t]+)?)(${NAME_REGEX_SOURCE})(?=[ \t]*[=:])`,
   "gmu",
@@ -49,7 +51,7 @@ export function readConnectionFile(file: string): Record<string, string> {
   if (garbledIndex !== -1)
     throw lineFailure(
       garbledIndex,
-      "is unreadable. The file seems to mix encodings, such as UTF-8 and UTF-16, or to be UTF-16 without a byte order mark. Recreate it as UTF-8, and retype any garbled text.",
+      "is unreadable. The file seems to mix encodings, or to be UTF-16 without a byte order mark or with ambiguous characters. Recreate it as UTF-8, and retype any garbled text.",
     );
   const variables = parseVariables(lines.join("\n"));
   for (const [i, line] of lines.entries()) {
@@ -84,6 +86,7 @@ function findSettingName(line: string): string | undefined {
   const [, beforeEquals = "", value = ""] = /^([^#=]*)([^#]*)/.exec(line) ?? [];
   const candidateNames = [
     ...(value.match(LATER_ASSIGNMENT_PATTERN) ?? []),
+    ...(value.match(JOINED_ASSIGNMENT_PATTERN) ?? []),
     ...(beforeEquals.match(ANY_NAME_PATTERN) ?? []),
   ];
   // Also match near misses, such as `holdfast_namespace` or `env.HOLDFAST_NAMESPACE`, so that they aren't silently

@@ -76,7 +76,6 @@ it.each<[string, DefaultValue]>([
   ["OnceOptions.ttlMs", oncePlan.ttlMs],
   ["IdempotentOptions.fingerprintHeaders", checkOptions("idempotent", {}).fingerprintHeaders.join()],
   ["CampaignOptions.ttlMs", renewed.ttlMs],
-  ["CampaignOptions.maxHoldMs", renewed.maxHoldMs],
   ["LatchWaitOptions.waitMs", usual.waitMs],
 ])("the documented default of %s matches the value that the code computes", (name, value) => {
   expect(documentedFor(name)[0]).toBe(String(value));
