@@ -70,7 +70,7 @@ export function buildPostRequest(
 }
 
 /** Every page and Web Worker has `crossOriginIsolated`. Servers don't, even if they define `window` for rendering. */
-function isBrowser(): boolean {
+export function isBrowser(): boolean {
   return "crossOriginIsolated" in globalThis;
 }
 
