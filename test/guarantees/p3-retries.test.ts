@@ -27,8 +27,8 @@ const verbs: Record<string, (locks: Locks, name: string) => Promise<[call: Call,
     return [async () => (await locks.inspect(name)).lastFence, lease.fence];
   },
   forceRelease: async (locks, name) => {
-    await locks.acquire(name, { ttlMs: TTL_MS });
-    return [() => locks.forceRelease(name), true];
+    const { fence } = await locks.acquire(name, { ttlMs: TTL_MS });
+    return [() => locks.forceRelease(name, { fence }), true];
   },
 };
 

@@ -18,10 +18,10 @@ export const MAX_PERMITS = 1_000_000;
 /** The capacity of a read/write lock. A reader uses 1, and a writer uses all of it. */
 export const READ_WRITE_CAPACITY = 1_000_000_000;
 /**
- * The lowest fencing token the lock service accepts. A `convert` request with this token checks the lease's mode
- * without changing it.
+ * The lowest fencing token the lock service accepts, which no lease has. With this token, a `convert` request checks
+ * the lease's mode, and a force release reports which leases exist. Neither changes anything.
  */
-export const MODE_CHECK_FENCE = 1;
+export const READ_ONLY_FENCE = 1;
 export const MAX_LATCH_COUNT = 100_000;
 export const MIN_LATCH_KEEP_MS = 1000;
 

@@ -1,3 +1,4 @@
+import { READ_ONLY_FENCE } from "@holdfast/sdk/internal";
 import { z } from "@hono/zod-openapi";
 import {
   attemptHash,
@@ -218,6 +219,17 @@ export const lockPageResponse = z
   })
   .openapi("LockPage");
 
+export const forceReleaseQuery = z.object({
+  maxFence: z.coerce
+    .number()
+    .int()
+    .min(0)
+    .optional()
+    .describe(
+      "Force-release only leases with at most this fencing token, so that a delayed request spares later holders. Ignored if you send `holder` or `fence`.",
+    ),
+});
+
 export const forceReleaseBody = z
   .strictObject({
     reason: z.string().trim().min(1).max(200).optional(),
@@ -232,7 +244,7 @@ export const forceReleaseBody = z
     fence: fence
       .optional()
       .describe(
-        "Force-release only the lease with this fencing token. If it already ended, the next holder keeps the lock.",
+        `Force-release only the lease with this fencing token. If it already ended, the next holder keeps the lock. To release nothing and learn what selects the current leases, send ${READ_ONLY_FENCE}.`,
       ),
   })
   .openapi("Break");
@@ -244,7 +256,17 @@ export const forceReleaseResponse = z
       .boolean()
       .optional()
       .describe(
-        "Set if you sent `fence` and nothing was released: true if others hold the lock, false if it's free.",
+        "Set if you sent a lease's `fence` and nothing was released: true if others hold the lock, false if it's free.",
       ),
+    maxFence: z
+      .int()
+      .min(0)
+      .optional()
+      .describe(
+        `Set if \`fence\` was ${READ_ONLY_FENCE}. Send it as \`maxFence\` to end the leases that exist now.`,
+      ),
+    holder: attemptHash
+      .optional()
+      .describe("Replaces `maxFence` if a quorum's lock is held. Send it as `holder`."),
   })
   .openapi("Broken");

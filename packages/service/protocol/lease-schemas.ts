@@ -1,5 +1,5 @@
 import { isChannel } from "@holdfast/sdk/commands";
-import { MODE_CHECK_FENCE } from "@holdfast/sdk/internal";
+import { READ_ONLY_FENCE } from "@holdfast/sdk/internal";
 import { z } from "@hono/zod-openapi";
 import {
   durationMsSchema,
@@ -63,7 +63,7 @@ export const convertModeBody = z
   .strictObject({
     ...leaseIdFields,
     fence: fence.describe(
-      `The lease's fencing token. To check the mode without changing it, send ${MODE_CHECK_FENCE}. The response is then 409 "lost" unless the lease already has the requested mode.`,
+      `The lease's fencing token. To check the mode without changing it, send ${READ_ONLY_FENCE}. The response is then 409 "lost" unless the lease already has the requested mode.`,
     ),
     mode: leaseMode.describe("The new mode."),
   })

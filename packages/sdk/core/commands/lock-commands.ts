@@ -67,7 +67,8 @@ export interface LockCommands extends LeaseCommands {
   ): Promise<(InspectReply | undefined)[]>;
   /**
    * Force-releases a lock and returns whether a lease was revoked. `attempt` identifies this call. Pass `holder` (an
-   * attempt hash or fencing token) to revoke only that lease.
+   * attempt hash or fencing token) to revoke only that lease. Otherwise, it first reads which leases exist, so that a
+   * delayed request can't revoke a later one.
    */
   forceRelease(name: string, attempt: string, options: RunOptions, holder?: string): Promise<boolean>;
   /** Returns the latch's remaining count. */
@@ -78,6 +79,8 @@ export interface LockCommands extends LeaseCommands {
 
 export type StoreCommands = StoreLeaseCommands &
   Required<LockCommands> & {
+    /** The first step of `forceRelease`. Returns a `holder` for the leases that exist now (`lease-selector.ts`). */
+    selectLeases(name: string, options: RunOptions): Promise<string>;
     /** Commands for `transaction`, if the store is a single Redis database. */
     readonly transactions?: TransactionCommands;
   };

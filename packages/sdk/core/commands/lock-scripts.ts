@@ -13,6 +13,7 @@ import {
   type InspectReply,
 } from "./decode-replies.ts";
 import { leaseCommands } from "./lease-scripts.ts";
+import { upToFence } from "./lease-selector.ts";
 import { listNames } from "./list-keys.ts";
 import type { LockCommands, StoreCommands } from "./lock-commands.ts";
 import { latchChannel, namespacedChannel } from "./notification-channels.ts";
@@ -23,6 +24,7 @@ import {
   convertScript,
   forceReleaseScript,
   inspectScript,
+  lastFenceScript,
   latchScript,
   resizeScript,
 } from "./scripts.generated.ts";
@@ -35,6 +37,8 @@ export function lockCommands(store: Store, namespace: string, emit: Emit): Store
   const baseCommands = leaseCommands(store, namespace, emit);
   const inspect: LockCommands["inspect"] = async (name, limit, options) =>
     decodeInspect(await runScript(inspectScript, "inspect", [name], [limit], options));
+  const selectLeases: StoreCommands["selectLeases"] = async (name, options) =>
+    upToFence(decodeInteger(await runScript(lastFenceScript, "release", [name], [], options)));
   return {
     ...baseCommands,
     transactions: transactionCommands(
@@ -72,8 +76,9 @@ export function lockCommands(store: Store, namespace: string, emit: Emit): Store
         const replies = decodeList(await runScript(inspectScript, "inspect", slotNames, [limit], options));
         return slotNames.map((name, i) => decodeInspectIfReadable(name, replies[i]));
       }),
+    selectLeases,
     async forceRelease(name, attempt, options, holder) {
-      const args = holder === undefined ? [attempt] : [attempt, holder];
+      const args = [attempt, holder ?? (await selectLeases(name, options))];
       return decodeFlag(await runScript(forceReleaseScript, "release", [name], args, options));
     },
     async latch(name, { count, keepMs, attempt, n }, options) {

@@ -1,4 +1,5 @@
 import type { InspectReply } from "@holdfast/sdk/commands";
+import { READ_ONLY_FENCE, type StoreCommands, selectedMaxFence, upToFence } from "@holdfast/sdk/internal";
 import type { BreakAnswer } from "../../protocol/index.ts";
 import { displayNameFromMetadata } from "../../protocol/shared-types.ts";
 import { recordAuditEntry } from "../accounts/audit-log.ts";
@@ -19,25 +20,33 @@ const MAX_HOLDER_EVENTS = 100;
 
 export const breakLock: Handler<"break"> = async (
   c,
-  { params: { name }, body: { reason, attemptId, holder, fence } },
+  { params: { name }, query: { maxFence }, body: { reason, attemptId, holder, fence } },
 ) => {
+  const { commands } = connectToLockStore(c);
+  const selectCurrentLeases = () => (commands as StoreCommands).selectLeases(name, timeLimits());
+  if (fence === READ_ONLY_FENCE) {
+    const selector = await selectCurrentLeases();
+    const lastFence = selectedMaxFence(selector);
+    return c.json<BreakAnswer>({
+      broken: false,
+      ...(lastFence === undefined ? { holder: selector } : { maxFence: lastFence }),
+    });
+  }
   const attempt = await operationAttemptId(c, attemptId);
   const isRequestedHolder = (candidateHolder: Holder) =>
     (holder === undefined || candidateHolder.hash === holder) &&
     (fence === undefined || candidateHolder.fence === fence);
   const targetsOneHolder = holder !== undefined || fence !== undefined;
+  // Select the leases first, because reading the holders can hand the lock to a waiter.
+  let allLeasesSelector = maxFence === undefined ? undefined : upToFence(maxFence);
+  if (!targetsOneHolder) allLeasesSelector ??= await selectCurrentLeases();
   const holdersBefore = await readHolders(c, name);
   // The store atomically checks that this holder still has the lock. Identify the holder by hash if possible, because
   // quorum nodes may have recorded different fencing tokens for it. The hash is just as precise.
   const holderSelector = targetsOneHolder
     ? (holdersBefore.find(isRequestedHolder)?.hash ?? fence?.toString() ?? holder)
-    : undefined;
-  const broken = await connectToLockStore(c).commands.forceRelease(
-    name,
-    attempt,
-    timeLimits(),
-    holderSelector,
-  );
+    : allLeasesSelector;
+  const broken = await commands.forceRelease(name, attempt, timeLimits(), holderSelector);
   const holdersAfter = await readHolders(c, name).catch(() => []);
   if (!broken)
     return c.json<BreakAnswer>({

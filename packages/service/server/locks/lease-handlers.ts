@@ -1,6 +1,6 @@
 import { LockLostError } from "@holdfast/sdk";
 import { type Claim, READ_WRITE_CAPACITY, storeConnection } from "@holdfast/sdk/commands";
-import { MODE_CHECK_FENCE } from "@holdfast/sdk/internal";
+import { READ_ONLY_FENCE } from "@holdfast/sdk/internal";
 import type { CountDownAnswer, LeaseBody, ReleaseAnswer, ReleaseRequest } from "../../protocol/index.ts";
 import { checkName, checkTtl } from "../accounts/permissions.ts";
 import { type EventInput, recordEvents } from "../history/record-request-events.ts";
@@ -109,7 +109,7 @@ export const convert: Handler<"convert"> = async (c, { params: { name }, body })
   const weight = mode === "exclusive" ? READ_WRITE_CAPACITY : 1;
   const reply = await connectToLockStore(c).commands.convert(name, claim, fence, mode, weight, timeLimits());
   const eventFields = { name, attempt: claim.attempt, kind: "readwrite", mode } as const;
-  const isModeCheck = fence === MODE_CHECK_FENCE;
+  const isModeCheck = fence === READ_ONLY_FENCE;
   if (reply.status === "converted") {
     if (!isModeCheck) recordEvents(c, { ...eventFields, type: "converted", fence: reply.fence });
     return c.json({ fence: reply.fence, remainingMs: reply.remainingMs }, 200);

@@ -24,6 +24,8 @@ local MAX_IN_RECORD = 8
 -- grants don't each trigger another move.
 local LEFT_IN_RECORD = 4
 local MAX_HIDDEN = 16
+-- Lua's `unpack` fails at about 8,000 values.
+local MAX_DELETED_PER_COMMAND = 1000
 
 local ENTRY = {
   separator = ' ',
@@ -117,8 +119,11 @@ function Overflow.remove(lock, holder)
 end
 
 local function delete_entries(lock, attempts)
-  redis.call('HDEL', lock.keys.holders, unpack(attempts))
-  redis.call('ZREM', lock.keys.expiries, unpack(attempts))
+  for first = 1, #attempts, MAX_DELETED_PER_COMMAND do
+    local last = math.min(first + MAX_DELETED_PER_COMMAND - 1, #attempts)
+    redis.call('HDEL', lock.keys.holders, unpack(attempts, first, last))
+    redis.call('ZREM', lock.keys.expiries, unpack(attempts, first, last))
+  end
 end
 
 -- Keeps `record.hidden` small. Call before saving the record.

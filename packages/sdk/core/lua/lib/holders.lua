@@ -1,6 +1,7 @@
 -- A lock's holders. Each consumes its weight in capacity until its lease is released, expires, or is revoked.
 -- A mutex is a lock with capacity 1.
 local Clock = require('locks.server-clock')
+local Limits = require('locks.script-work-limits')
 local Overflow = require('locks.holder-overflow')
 local Recent = require('locks.recent-attempts')
 
@@ -24,6 +25,20 @@ function Holders.find_own(lock, attempt, owner)
   local holder = Holders.find(lock, attempt)
   if holder and holder.owner == owner then return holder end
   return nil
+end
+
+-- Returns the first holder for which `matches` is true, or nil. This may read the whole overflow. It needs no
+-- limit, because it's read-only and safe to interrupt.
+function Holders.search(lock, matches)
+  local page, offset, has_more = lock.record.holders, 0, true
+  while true do
+    for _, holder in ipairs(page) do
+      if matches(holder) then return holder end
+    end
+    if not has_more then return nil end
+    page, has_more = Overflow.read(lock, '+inf', offset, Limits.reads)
+    offset = offset + Limits.reads
+  end
 end
 
 function Holders.used_weight(record)
@@ -145,6 +160,27 @@ function Holders.break_all(lock)
   while #record.holders > 0 do
     Holders.break_lease(lock, record.holders[1])
   end
+end
+
+-- Ends every lease whose token is at most `max_fence`. Returns whether there was one.
+function Holders.break_up_to(lock, max_fence)
+  local record = lock.record
+  if Holders.used_weight(record) == 0 then return false end
+  -- Usually, nothing has been granted since, so there's no need to read the holders.
+  if record.fence <= max_fence then
+    Holders.break_all(lock)
+    return true
+  end
+  local earlier = {}
+  Holders.search(lock, function(holder)
+    if holder.fence <= max_fence then table.insert(earlier, holder) end
+  end)
+  -- As in Holders.break_all, `broken` may be too short to list them all.
+  if #earlier >= Recent.MAX_LENGTH then record.oldest_fence = math.max(record.oldest_fence, max_fence + 1) end
+  for _, holder in ipairs(earlier) do
+    Holders.break_lease(lock, holder)
+  end
+  return #earlier > 0
 end
 
 function Holders.expire(lock)

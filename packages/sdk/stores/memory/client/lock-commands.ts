@@ -1,3 +1,4 @@
+import { selectedMaxFence, upToFence } from "../../../core/commands/lease-selector.ts";
 import { listNames } from "../../../core/commands/list-keys.ts";
 import type { StoreCommands } from "../../../core/commands/lock-commands.ts";
 import { withEvents } from "../../../core/commands/run-lock-script.ts";
@@ -18,6 +19,11 @@ export function lockCommands(store: Store, namespace: string, emit: Emit): Store
       sendCommand(command, args, withEvents(options, emit, names, operation));
   }
 
+  const selectLeases: StoreCommands["selectLeases"] = async (name, options) => {
+    const [lock] = await createEventEmittingSender("release", [name])("list-locks", [[name]], options);
+    return upToFence(lock?.lastFence ?? 0);
+  };
+
   return {
     slotOf: () => 0,
     acquire: (target, claim, terms, mode, maxWaiters, options) =>
@@ -37,8 +43,18 @@ export function lockCommands(store: Store, namespace: string, emit: Emit): Store
       createEventEmittingSender("extend", [name])("convert", [name, claim, { fence, mode, weight }], options),
     resize: (lockTarget, callId, options) =>
       createEventEmittingSender("extend", [lockTarget])("resize", [lockTarget, callId], options),
-    forceRelease: (name, callId, options, leaseFilter) =>
-      createEventEmittingSender("release", [name])("force-release", [name, callId, leaseFilter], options),
+    selectLeases,
+    async forceRelease(name, callId, options, holder) {
+      const selector = holder ?? (await selectLeases(name, options));
+      // The limit is a separate argument, because ad821b55's Durable Object would take it for a hash and revoke nothing.
+      const maxFence = selectedMaxFence(selector);
+      const send = createEventEmittingSender("release", [name]);
+      return send(
+        "force-release",
+        [name, callId, maxFence === undefined ? selector : undefined, maxFence],
+        options,
+      );
+    },
     inspect: (name, limit, options) =>
       createEventEmittingSender("inspect", [name])("inspect", [name, limit], options),
     inspectAll: (names, limit, options) =>

@@ -9,23 +9,24 @@ import { advanceLockState } from "./waiter-queue.ts";
 // Operator commands. `callId` identifies each call so that a retry doesn't undo later changes.
 
 /**
- * Revokes all leases and returns whether there were any. Pass a fencing token or attempt hash as `fenceOrAttemptHash`
- * to revoke just that lease.
+ * Revokes all leases with a token up to `maxFence`, and returns whether there were any. Pass a fencing token or attempt
+ * hash as `fenceOrAttemptHash` to revoke just that lease.
  */
 export function forceRelease(
   context: CommandContext,
   name: string,
   callId: string,
   fenceOrAttemptHash: string | undefined,
+  maxFence: number = Number.POSITIVE_INFINITY,
 ): boolean {
   const lock = readLockOrEmpty(context, name);
   if (lock.outcomes.has(callId)) return lock.outcomes.get(callId) === "broke-a-lease";
   // Don't serve waiters yet, or their new leases would be revoked too.
   expireLeases(lock, context.now);
   const matchesFilter = ({ attempt, fence }: Holder) =>
-    fenceOrAttemptHash === undefined ||
-    fenceOrAttemptHash === String(fence) ||
-    fenceOrAttemptHash === hashAttempt(attempt);
+    fenceOrAttemptHash === undefined
+      ? fence <= maxFence
+      : fenceOrAttemptHash === String(fence) || fenceOrAttemptHash === hashAttempt(attempt);
   const revokedLeases = lock.holders.filter(matchesFilter);
   for (const holder of revokedLeases) endLease(lock, holder, "broken", context.now);
   recordRequestOutcome(lock, callId, revokedLeases.length > 0 ? "broke-a-lease" : "broke-nothing");

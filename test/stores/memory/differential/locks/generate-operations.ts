@@ -144,7 +144,7 @@ class OperationGenerator {
     if (!target || this.#random.chance(0.4)) return moves.forceRelease(name, callId);
     return moves.forceRelease(name, callId, {
       attempt: target.claim.attempt,
-      by: this.#random.pick(["hash", "token"]),
+      by: this.#random.pick(["hash", "token", "limit"]),
     });
   }
 

@@ -1,6 +1,7 @@
 import { READ_WRITE_CAPACITY } from "../../../../../packages/sdk/core/argument-limits.ts";
 import type { Target } from "../../../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
 import type { AcquireMode } from "../../../../../packages/sdk/core/commands/lease-commands.ts";
+import { upToFence } from "../../../../../packages/sdk/core/commands/lease-selector.ts";
 import type { LatchAsk } from "../../../../../packages/sdk/core/commands/lock-commands.ts";
 import type { LeaseMode } from "../../../../../packages/sdk/core/types.ts";
 import { hashAttempt } from "../../../../../packages/sdk/stores/memory/lock/inspect.ts";
@@ -124,16 +125,17 @@ export function resize(target: Target, callId: string): LockOperation {
   );
 }
 
-/** Revokes all leases, or just the one that `only` identifies by attempt hash or fencing token. */
+/** Revokes all leases, the one that `only` identifies by attempt hash or fencing token, or those up to its token. */
 export function forceRelease(
   name: string,
   callId: string,
-  only?: { attempt: string; by: "hash" | "token" },
+  only?: { attempt: string; by: "hash" | "token" | "limit" },
 ): LockOperation {
   const text = `${callId} force-releases ${name}${only ? `: ${only.attempt} by its ${only.by}` : ""}`;
   return request(text, [name], callId, (state, operation) => {
     const token = String(state.memoizeArgument(operation, state.fences.get(`${name} ${only?.attempt}`) ?? 1));
-    const holder = only && (only.by === "hash" ? hashAttempt(only.attempt) : token);
+    const holder =
+      only && { hash: hashAttempt(only.attempt), token, limit: upToFence(Number(token)) }[only.by];
     return state.send((commands) => commands.forceRelease(name, callId, {}, holder));
   });
 }
