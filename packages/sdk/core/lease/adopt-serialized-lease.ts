@@ -65,7 +65,18 @@ function parseLeaseJSON(serializedLease: unknown): LeaseInfo {
     if (!isValid) throw invalid(`adopt: the lease's ${field} is invalid.`);
   for (const name of names) checkName(name);
   const claim = { owner, attempt: attemptId };
-  return { names, kind, weight, mode, claim, fences, metadata, acquiredAt, ttlMs };
+  return {
+    names,
+    kind,
+    weight,
+    mode,
+    claim,
+    fences,
+    metadata,
+    acquiredAt,
+    ttlMs,
+    reportedExpiresAt: expiresAt,
+  };
 }
 
 function isToken(value: unknown): boolean {

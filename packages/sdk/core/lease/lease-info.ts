@@ -16,6 +16,8 @@ export interface LeaseInfo {
   readonly metadata: Json | undefined;
   readonly ttlMs: number;
   readonly acquiredAt: number;
+  /** When an adopted lease was due to expire, by its sender's clock. */
+  readonly reportedExpiresAt?: number;
 }
 
 export function coversLockTarget(

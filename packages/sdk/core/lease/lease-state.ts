@@ -193,6 +193,13 @@ export class LeaseState {
     return msUntil(this.#clock, this.#deadline);
   }
 
+  /** Why the store no longer has the lease. An unconfirmed lease's deadline is only an upper bound, so it can't tell. */
+  missingReason(): "taken" | "expired" {
+    const { reportedExpiresAt = Number.POSITIVE_INFINITY } = this.#leaseInfo;
+    const wasDue = !this.#isConfirmedByStore && reportedExpiresAt <= this.#clock.wall();
+    return wasDue || this.leftMs() <= 0 ? "expired" : "taken";
+  }
+
   budgetMs(): number {
     return this.#isConfirmedByStore ? Math.max(this.leftMs(), 0) : this.#leaseInfo.ttlMs;
   }
@@ -227,7 +234,7 @@ export class LeaseState {
     if (this.#isConfirmedByStore) this.expireIfDue();
     if (this.#endReason) return;
     if (remainingMs === 0) {
-      if (!this.isReleasing) this.lose(this.leftMs() > 0 ? "taken" : "expired");
+      if (!this.isReleasing) this.lose(this.missingReason());
       return;
     }
     this.recordRenewal(sentAt, remainingMs);

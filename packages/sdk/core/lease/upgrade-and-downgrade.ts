@@ -67,7 +67,7 @@ async function convertAndRecordMode(
   );
   lease.unansweredConversion = undefined;
   if (reply.status === "converted") lease.recordMode(mode, weight, reply.fence);
-  if (reply.status === "lost") lease.lose("taken");
+  if (reply.status === "lost") lease.lose(lease.missingReason());
   return reply.status;
 }
 
@@ -103,5 +103,5 @@ export async function fetchLockMode(
     lease.isModeKnown = true;
     return;
   }
-  lease.lose("taken");
+  lease.lose(lease.missingReason());
 }

@@ -37,8 +37,11 @@ export const COMMANDS = {
   "acquire-all": acquireAll,
   extend: (context: CommandContext, leases: readonly LeaseExtension[]) =>
     leases.map((lease) => extend(context, lease)),
-  release: (context: CommandContext, leases: readonly { readonly name: string }[], claim: Claim) =>
-    leases.map(({ name }) => release(context, name, claim)).every(Boolean),
+  release: (
+    context: CommandContext,
+    leases: readonly { readonly name: string; readonly fence: number }[],
+    claim: Claim,
+  ) => leases.map(({ name, fence }) => release(context, name, claim, fence)).every(Boolean),
   cancel(context: CommandContext, lockTargets: readonly Target[], claim: Claim) {
     for (const lockTarget of lockTargets) cancel(context, lockTarget, claim);
   },

@@ -15,6 +15,12 @@ function Recent.add(list, attempt)
   return string.sub(longer, 1, comma_at - 1)
 end
 
+-- Whether older entries may have been dropped.
+function Recent.is_full(list)
+  local _, comma_count = string.gsub(list, ',', '')
+  return comma_count + 1 >= Recent.MAX_LENGTH
+end
+
 function Recent.has(list, attempt)
   -- The attempt is usually absent, so rule that out first. The exact match below builds a copy of the list,
   -- and Redis's Lua hashes every new string in full.

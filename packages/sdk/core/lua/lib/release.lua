@@ -7,14 +7,26 @@ local Save = require('locks.save-record')
 
 local Release = {}
 
--- Whether a lease that's no longer held was released. The record lists only recent releases, so an older
--- lease is treated as released if this record issued its token and doesn't list it in `broken`. That list is
--- short too, so the result is wrong for a lease that has dropped off it (docs/guarantees.md).
-function Release.was_released(record, lease)
-  if Recent.has(record.released, lease.attempt) then return true end
-  if record.oldest_fence == 0 then return false end
+-- The record lists only recent releases, so once that list is full, an older lease is treated as released if
+-- this record issued its token and doesn't list it in `broken`. That list is short too, so the result is
+-- wrong for a lease that has dropped off it (docs/guarantees.md).
+local function has_dropped_off_released(record, lease)
+  if record.oldest_fence == 0 or not Recent.is_full(record.released) then return false end
   local was_granted_here = record.oldest_fence <= lease.fence and lease.fence <= record.fence
   return was_granted_here and not Recent.has(record.broken, lease.attempt)
+end
+
+-- Whether a lease whose attempt holds nothing was released earlier.
+--
+-- The lease may instead be held under another attempt ID, if an HTTP caller omitted the ID or changed its API
+-- key. An owner token can be reused, so it only identifies the lease if the attempt and token don't.
+function Release.was_released(lock, lease)
+  local is_listed = Recent.has(lock.record.released, lease.attempt)
+  if not is_listed and not has_dropped_off_released(lock.record, lease) then return false end
+  local is_identified = is_listed and lease.fence > 0
+  return not Holders.search(lock, function(holder)
+    return holder.fence == lease.fence or (holder.owner == lease.owner and not is_identified)
+  end)
 end
 
 -- Releases `lease` ({ attempt, owner, fence }) and commits the change. Returns whether the lease was
@@ -23,7 +35,7 @@ end
 function Release.run(lock, lease)
   local holder = Holders.find(lock, lease.attempt)
   local is_held = holder ~= nil and holder.owner == lease.owner
-  local is_repetition = holder == nil and Release.was_released(lock.record, lease)
+  local is_repetition = holder == nil and Release.was_released(lock, lease)
   if is_held then Holders.release(lock, holder) end
 
   if lock.record.first then
