@@ -28,6 +28,7 @@ it("frees only the lost lock's votes if a blocked page's worker finds the loss",
 
   // Do what the worker does when the page stops sending heartbeats.
   const [task, report] = schedule.mock.lastCall ?? [];
+  expect(task?.repeat?.init.headers).toMatchObject({ "holdfast-fences": `${lease.fence},${lease.fence}` });
   const response = await fetch(task?.repeat?.url ?? "", task?.repeat?.init);
   report?.({
     postedAt: Date.now(),

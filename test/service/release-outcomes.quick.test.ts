@@ -51,7 +51,7 @@ describe.each(["one database", "a quorum"] as const)(
       const service = await startInstance(store);
       const connect = async () => clientOf(service, { token: await createApiKey(service) });
       const [acquirer, adopter] = [await connect(), await connect()];
-      await releaseMany(() => acquirer.acquire("a"));
+      await releaseMany(() => createLocks({ store: service.store }).acquire("a"));
       const json = (await acquirer.acquire("a", OPTIONS)).handOver();
       expect(await adopter.adopt(json).release()).toBe("lost");
       expect(await acquirer.adopt(json).release()).toBe("released");

@@ -33,7 +33,11 @@ const leaseIdFields = {
 export const extendBody = z
   .strictObject({
     ...leaseIdFields,
-    fence: fence.optional().describe("The lease's fencing token. Sending it saves a database round trip."),
+    fence: fence
+      .optional()
+      .describe(
+        "The lease's fencing token. Sending it saves a database round trip, and keeps an ended lease from extending a later grant to the same attempt.",
+      ),
     mode: leaseMode
       .default("exclusive")
       .describe("The lease's mode, which is echoed in the response. Only used with `fence`."),
@@ -93,6 +97,18 @@ export const extendAllQuery = z.object({
     .describe(
       "Treats a lease with a higher fencing token as not held, because it may be a later grant to the same attempt.",
     ),
+});
+
+export const extendAllHeaders = z.object({
+  "holdfast-fences": z
+    .string()
+    .regex(/^\d{1,16}(, ?\d{1,16})*$/, "must be a comma-separated list of fencing tokens")
+    .optional()
+    .openapi({
+      description:
+        "Each lease's fencing token, or 0, in order and separated by commas. Keeps an ended lease from extending a later grant to the same attempt.",
+      example: "1795256582079548",
+    }),
 });
 
 export const extendAllBody = z

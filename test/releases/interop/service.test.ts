@@ -138,6 +138,21 @@ onRealEngine("a client and a lock service with different versions", (f) => {
     expect(await inspectKey(commands, key)).toMatchObject({ state: "remembered", attempts: 1 });
   });
 
+  it("the release's service allows a page to send the header with a renewal's tokens", async () => {
+    const origin = "https://app.example";
+    const redis = { url: f.gateway.url, token: TOKEN };
+    const app = release.hono.lockService({ redis, operatorKey: OPERATOR, allowedOrigins: [origin] });
+    const { headers } = await app.request("/v1/leases/extend", {
+      method: "OPTIONS",
+      headers: {
+        origin,
+        "access-control-request-method": "POST",
+        "access-control-request-headers": "holdfast-fences",
+      },
+    });
+    expect(headers.get("access-control-allow-headers")).toBe("holdfast-fences");
+  });
+
   describe.each(pairs)("client $client.name, service $service.name", ({ client, service }) => {
     it("the client can acquire, wait for, extend, downgrade, and release locks", async () => {
       const [locks, others] = [clientOf(client, service), clientOf(client, client)];
@@ -164,6 +179,22 @@ onRealEngine("a client and a lock service with different versions", (f) => {
       const permit = await semaphore.acquire();
       expect(await semaphore.tryAcquire()).toBeNull();
       expect(await permit.release()).toBe("released");
+    });
+
+    it("the client renews leases with different tokens in one batch, including a converted one", async () => {
+      const [locks, others] = [clientOf(client, service), clientOf(client, client)];
+      const options = { ttlMs: 3000, renew: true };
+      const [mutex, several] = [
+        await locks.acquire(f.name(), options),
+        await locks.acquireAll([f.name(), f.name()], options),
+      ];
+      const shared = locks.readWrite(f.name());
+      const reader = await shared.downgrade(await shared.write.acquire(options));
+      const leases = [mutex, several, reader];
+      const renewedBy = reader.expiresAt + options.ttlMs;
+      await eventually(async () => leases.every(({ expiresAt }) => expiresAt > renewedBy), true);
+      expect(await others.tryAcquire(mutex.name)).toBeNull();
+      for (const lease of leases) expect(await lease.release()).toBe("released");
     });
 
     it("the client can merge the grants of an acquireAll that waited", async () => {

@@ -1,4 +1,5 @@
 import { instant, msUntil, sleep } from "../../core/clock.ts";
+import { locksToExtend } from "../../core/lease/extend.ts";
 import type { LeaseState } from "../../core/lease/lease-state.ts";
 import { extendCalls } from "../transport/build-requests.ts";
 import { readRemainingMs } from "../transport/parse-responses.ts";
@@ -53,8 +54,11 @@ export function createWorkerRenewal(transport: Transport): WorkerRenewal {
  * next heartbeat calls.
  */
 function scheduleRenewals(transport: Transport, lease: LeaseState): () => void {
-  const { names, claim, ttlMs } = lease.terms;
-  const leasesToExtend = names.map((name) => ({ name, owner: claim.owner, attemptId: claim.attempt, ttlMs }));
+  const { names, ttlMs } = lease.terms;
+  const leasesToExtend = locksToExtend(lease, ttlMs).map(({ attempt, ...row }) => ({
+    ...row,
+    attemptId: attempt,
+  }));
   const [firstBatch, ...extraBatches] = extendCalls(leasesToExtend);
   const request = firstBatch && transport.prepare(firstBatch.call);
   if (!request || extraBatches.length > 0 || !lease.isConfirmed || lease.isRenewalPaused) return () => {};

@@ -96,9 +96,9 @@ function clientOf(getToken: GetToken) {
 
 it("the client refreshes the token and retries the request after a 401", async () => {
   const { client, asked } = clientOf(({ refresh }) => (refresh ? "good" : "stale"));
-  expect(await client.forceRelease("x")).toBe(true);
+  expect(await client.forceRelease("x", { fence: 42 })).toBe(true);
   expect(asked).toEqual(["stale", "good"]);
-  expect(await client.forceRelease("x")).toBe(true);
+  expect(await client.forceRelease("x", { fence: 42 })).toBe(true);
   expect(asked).toEqual(["stale", "good", "good"]);
 });
 

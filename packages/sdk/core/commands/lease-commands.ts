@@ -23,12 +23,14 @@ export interface LeaseCommands {
    * Extends leases and returns each one's remaining milliseconds: 0 if it's no longer held, or -1 if unknown. If this
    * takes multiple requests, call `onSend` only for the first, so no lease is trusted for too long. `minFence` raises a
    * lease's fencing token, so separately acquired locks can share a token. A lease whose token exceeds `maxFence`
-   * counts as not held.
+   * counts as not held. `fence` is the token that the holder knows. It's an upper bound too, because a duplicate
+   * acquire request may have won a later grant, but it allows for a conversion and for a quorum node's higher token.
    */
   extend(
     leases: readonly (Claim & {
       name: string;
       ttlMs: number;
+      fence?: number | undefined;
       minFence?: number | undefined;
       maxFence?: number | undefined;
     })[],
@@ -61,7 +63,10 @@ export interface Leftover {
 export type LeasesToExtend = Parameters<LeaseCommands["extend"]>[0];
 
 export interface StoreLeaseCommands extends LeaseCommands {
-  /** @param areVotes - Whether the store is a quorum's node. A cancel request then spares these leases. */
+  /**
+   * @param areVotes - Whether the store is a quorum's node. A cancel request then spares these leases. A vote that
+   * isn't extended only because its token exceeds `fence` is reported as minus that token.
+   */
   extend(leases: LeasesToExtend, options: RunOptions, areVotes?: boolean): Promise<number[]>;
   readonly cancelAll?: (orphans: readonly Leftover[], options: RunOptions) => Promise<void>;
   /** Whether waiters must confirm every reservation, even one that covers the full TTL. Off by default. */

@@ -53,7 +53,7 @@ export function createReadWriteLock(context: LocksContext, name: string): ReadWr
     // Wait for this client's pending releases. The store would reject an upgrade while another read lease remains.
     const sendAfterReleases: SendModeConversion = (...convertArgs) =>
       context.backgroundReleases.after([name], undefined, () => sendConvertNow(...convertArgs));
-    await convertLeaseMode(sendAfterReleases, lease.leaseState, mode).catch((error) => {
+    await convertLeaseMode(sendAfterReleases, commands, lease.leaseState, mode).catch((error) => {
       throw withLockNames(error, [name]);
     });
     lease.checkHeld();

@@ -53,9 +53,7 @@ export async function sendExtensions(
     extensionsNeedingMode.length > 0
       ? await fetchLeaseModes(context, extensionsNeedingMode, options)
       : undefined;
-  const leasesToExtend = extensions.flatMap(({ lease: { terms }, ttlMs }) =>
-    terms.names.map((name) => ({ name, ...terms.claim, ttlMs })),
-  );
+  const leasesToExtend = extensions.flatMap(({ lease, ttlMs }) => locksToExtend(lease, ttlMs));
   const replies = await extendLocks(context, leasesToExtend, options);
   return extensions.map(({ lease }) => {
     const { names } = lease.terms;
@@ -70,6 +68,11 @@ export async function sendExtensions(
     };
     return { ...reply, ...modeCheckFailure, durationMs: elapsedMs(clock, startedAt) };
   });
+}
+
+/** Returns one row per lock. Each has the lease's token, so an ended lease can't extend a later grant to its claim. */
+export function locksToExtend({ terms, fence }: LeaseState, ttlMs: number): LeasesToExtend {
+  return terms.names.map((name) => ({ name, ...terms.claim, ttlMs, fence: terms.isPartial ? 0 : fence }));
 }
 
 export function applyExtendReply(emit: Emit, lease: LeaseState, reply: TimedExtendReply): void {
@@ -94,7 +97,7 @@ async function fetchLeaseModes(
   const sendConvert = commands.convert?.bind(commands);
   const fetchLeaseMode = ({ lease }: LeaseExtension) =>
     sendConvert &&
-    fetchLockMode(sendConvert, lease, options).catch((error) => modeCheckErrors.set(lease, error));
+    fetchLockMode(sendConvert, commands, lease, options).catch((error) => modeCheckErrors.set(lease, error));
   await Promise.all(extensions.map(fetchLeaseMode));
   return modeCheckErrors;
 }

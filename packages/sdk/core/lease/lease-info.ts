@@ -11,6 +11,8 @@ export interface LeaseInfo {
   readonly claim: Claim;
   /** Whether the caller chose the attempt ID. Another call with that ID gets the same lease. */
   readonly hasCustomAttemptId?: boolean;
+  /** Whether `acquireAll` is still adding locks. That may raise their tokens, so it checks them itself at the end. */
+  readonly isPartial?: boolean;
   /** One per lock name. */
   readonly fences: readonly number[];
   readonly metadata: Json | undefined;

@@ -69,7 +69,7 @@ async function checkSameLock(
   { leaseState: state }: HeldLease,
   name: string,
 ): Promise<void> {
-  const leasesToExtend = [{ name, ...state.terms.claim, ttlMs: MIN_TTL_MS }];
+  const leasesToExtend = [{ name, ...state.terms.claim, ttlMs: MIN_TTL_MS, fence: state.fence }];
   const reply = combineExtendReplies(
     await extendLocks(manager, leasesToExtend, retryOptionsWithin(state.budgetMs())),
   );

@@ -1,4 +1,5 @@
-import { READ_WRITE_CAPACITY } from "../argument-limits.ts";
+import { MIN_TTL_MS, READ_WRITE_CAPACITY } from "../argument-limits.ts";
+import type { LeaseCommands } from "../commands/lease-commands.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
 import { HoldfastError, hasCode } from "../errors.ts";
 import { retryOptionsWithin } from "../store/retry.ts";
@@ -22,11 +23,12 @@ const OUTDATED_FENCE = 0;
  */
 export function convertLeaseMode(
   sendModeConversion: SendModeConversion,
+  commands: LeaseCommands,
   lease: LeaseState,
   mode: LeaseMode,
 ): Promise<void> {
   return lease.inTurn(async () => {
-    await fetchLockMode(sendModeConversion, lease, retryOptionsWithin(lease.budgetMs()));
+    await fetchLockMode(sendModeConversion, commands, lease, retryOptionsWithin(lease.budgetMs()));
     // If an earlier conversion got no response, it may have changed the fencing token. Resend that conversion first to
     // learn the current token.
     const pendingMode = lease.unansweredConversion;
@@ -80,24 +82,24 @@ async function convertAndRecordMode(
  */
 export async function fetchLockMode(
   sendModeConversion: SendModeConversion,
+  commands: LeaseCommands,
   lease: LeaseState,
   options: RunOptions,
 ): Promise<void> {
   if (!lease.needsModeCheck) return;
-  const { terms } = lease;
+  const { name, fence, terms } = lease;
   const { claim, mode: knownMode } = terms;
   const otherMode = knownMode === "shared" ? "exclusive" : "shared";
   for (const mode of [knownMode, otherMode] as const) {
-    const reply = await sendModeConversion(
-      lease.name,
-      claim,
-      OUTDATED_FENCE,
-      mode,
-      WEIGHT_BY_MODE[mode],
-      options,
-    );
+    const reply = await sendModeConversion(name, claim, OUTDATED_FENCE, mode, WEIGHT_BY_MODE[mode], options);
+    // A higher token may belong to a duplicate acquire request's grant. An extension succeeds only after a conversion.
+    const isLaterGrant =
+      reply.status === "converted" &&
+      reply.fence > fence &&
+      (await commands.extend([{ name, ...claim, ttlMs: MIN_TTL_MS, fence }], options))[0] === 0;
     // Another call finished first, or this client converted the lease in the meantime.
     if (lease.terms !== terms) return;
+    if (isLaterGrant) break;
     if (reply.status !== "converted") continue;
     lease.recordMode(mode, WEIGHT_BY_MODE[mode], reply.fence);
     lease.isModeKnown = true;

@@ -5,7 +5,7 @@
 -- KEYS   the lock's five keys (lib/lock.lua)
 -- ARGV   1 attempt
 --        2 owner
---        3 the lease's current fencing token
+--        3 the lease's current fencing token, or at most 1 to check its mode without changing it
 --        4 new mode
 --        5 new weight
 -- reply  {"converted", fence, remaining ms} | {"refused"} | {"lost"}
@@ -19,10 +19,13 @@ local Commit = require('locks.commit')
 local Handover = require('locks.handover')
 local Holders = require('locks.holders')
 local Lock = require('locks.lock')
+local Marks = require('locks.lease-marks')
 local Notifications = require('locks.waiter-notifications')
 
 local attempt, owner, fence = ARGV[1], ARGV[2], tonumber(ARGV[3])
 local mode, weight = ARGV[4], tonumber(ARGV[5])
+
+local READ_ONLY_FENCE = 1
 
 local function converted(holder)
   return { 'converted', holder.fence, holder.expires_at - Clock.now() }
@@ -37,7 +40,9 @@ local function convert(lock)
   local holder = Holders.find_own(lock, attempt, owner)
   if not holder or holder.expires_at <= Clock.now() then return { 'lost' } end
   if lock.record.kind ~= 'readwrite' then return Lock.mismatch(lock) end
-  local is_repetition = holder.fence > fence and holder.mode == mode
+  -- Only a conversion raises the token of a grant. Without its mark, a duplicate acquire won this one.
+  local may_be_same_grant = fence <= READ_ONLY_FENCE or Marks.is_adopted(lock.record, attempt)
+  local is_repetition = holder.fence > fence and holder.mode == mode and may_be_same_grant
   if is_repetition then return converted(holder) end
   if holder.fence ~= fence then return { 'lost' } end
   if weight > holder.weight and not can_grow(lock.record, holder) then return { 'refused' } end
@@ -45,6 +50,7 @@ local function convert(lock)
   Holders.move_to_record(lock, holder)
   holder.mode = mode
   holder.weight = weight
+  Marks.adopt(lock.record, attempt)
   Holders.raise_fence(lock, holder, Holders.next_fence(lock.record))
   return converted(holder)
 end

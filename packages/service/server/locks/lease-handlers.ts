@@ -1,14 +1,21 @@
 import { LockLostError } from "@holdfast/sdk";
 import { type Claim, READ_WRITE_CAPACITY, storeConnection } from "@holdfast/sdk/commands";
 import { READ_ONLY_FENCE } from "@holdfast/sdk/internal";
-import type { CountDownAnswer, LeaseBody, ReleaseAnswer, ReleaseRequest } from "../../protocol/index.ts";
+import {
+  type CountDownAnswer,
+  type LeaseBody,
+  type ReleaseAnswer,
+  type ReleaseRequest,
+  routes,
+} from "../../protocol/index.ts";
 import { checkName, checkTtl } from "../accounts/permissions.ts";
 import { type EventInput, recordEvents } from "../history/record-request-events.ts";
 import type { Handler, ServiceContext } from "../instance/handler-types.ts";
 import { timeLimits } from "../instance/store-request-limits.ts";
 import { batchedLockStore, tenantContext } from "../instance/tenant-context.ts";
-import { Problem } from "../problem-response.ts";
+import { Problem, validationProblem } from "../problem-response.ts";
 import { attemptHash } from "../tokens-and-hashes.ts";
+import { parseOrThrow } from "../validate-input.ts";
 import { toLeaseBody } from "./acquire-responses.ts";
 import { claimForHeldLease, operationAttemptId } from "./attempt-ids-and-owners.ts";
 import { extendCallerRecord } from "./holder-and-waiter-identities.ts";
@@ -20,7 +27,10 @@ export const extend: Handler<"extend"> = async (c, { params: { name }, body }) =
   checkTtl(c, ttlMs);
   const { commands } = connectToLockStore(c);
   const claim = await claimForHeldLease(c, body);
-  const [remainingMs = 0] = await commands.extend([{ ...claim, name, ttlMs }], timeLimits(ttlMs));
+  const [remainingMs = 0] = await commands.extend(
+    [{ ...claim, name, ttlMs, fence: body.fence }],
+    timeLimits(ttlMs),
+  );
   const leaseDetails =
     remainingMs > 0 ? await resolveLeaseDetails(c, name, claim, body.fence, body.mode) : undefined;
   if (!leaseDetails) {
@@ -125,12 +135,14 @@ export const extendAll: Handler<"extendAll"> = async (c, { query: { maxFence }, 
     checkName(c, name);
     checkTtl(c, ttlMs, `leases.${i}.ttlMs`);
   }
+  const fences = readFences(c, leases.length);
   await checkMinFence(c, leases);
   const leasesToExtend = await Promise.all(
-    leases.map(async ({ name, ttlMs, minFence, ...claimFields }) => ({
+    leases.map(async ({ name, ttlMs, minFence, ...claimFields }, i) => ({
       ...(await claimForHeldLease(c, claimFields)),
       name,
       ttlMs,
+      fence: fences?.[i],
       minFence,
       maxFence,
     })),
@@ -168,6 +180,14 @@ export const extendAll: Handler<"extendAll"> = async (c, { query: { maxFence }, 
   );
   return c.json({ remainingMs }, 200);
 };
+
+function readFences(c: ServiceContext, leaseCount: number): number[] | undefined {
+  const headers = parseOrThrow(routes.extendAll.request.headers, c.req.header(), "headers");
+  const fences = headers["holdfast-fences"]?.split(",").map(Number);
+  if (fences && fences.length !== leaseCount)
+    throw validationProblem([{ field: "holdfast-fences", detail: "must have one token per lease." }]);
+  return fences;
+}
 
 /** Allows for clock skew between the service and the database. */
 const MAX_FENCE_AHEAD_MS = 60_000;

@@ -3,6 +3,7 @@
 --   +attempt               The lease is adopted: a call with the same attempt ID but another owner has
 --                          received it. The lease keeps the first call's owner, whose cancel must not end it.
 --                          An extended vote also counts as adopted, because any such call may rely on it.
+--                          So does a converted lease, which lets ../extend.lua accept its earlier tokens.
 --   +=fence:expiry:nonce   The lease is that waiter's unconfirmed reservation. The mark no longer applies
 --                          once the lease's expiry has changed.
 --

@@ -98,6 +98,7 @@ class OperationGenerator {
       [12, () => actor && moves.release(actor)],
       [4, () => actor && moves.extend(actor, this.#requests.ttlMs())],
       [1, () => actor && moves.extend(actor, this.#requests.ttlMs(), undefined, this.#pickFence(holders))],
+      [2, () => actor && moves.extend(actor, 10, undefined, undefined, this.#pickFence(holders))],
       [3, () => attemptToCancel && moves.cancel(attemptToCancel)],
       [weightFor("mutex", 1), () => actor && moves.extend(actor, 10, now * 1000 + random.whole(-5, 500))],
       [

@@ -67,11 +67,12 @@ export function extend(
   ttlMs: number,
   minFence?: number,
   maxFence?: number,
+  fence?: number,
 ): LockOperation {
-  const leases = names.map((name) => ({ name, ...claim, ttlMs, minFence, maxFence }));
+  const leases = names.map((name) => ({ name, ...claim, ttlMs, minFence, maxFence, fence }));
   const limits = `${minFence ? `, to the token ${minFence}` : ""}${maxFence ? `, up to the token ${maxFence}` : ""}`;
   return request(
-    `${claim.attempt} extends for ${ttlMs} ms as ${claim.owner}${limits}`,
+    `${claim.attempt} extends for ${ttlMs} ms as ${claim.owner}${limits}${fence ? `, knowing the token ${fence}` : ""}`,
     names,
     claim.attempt,
     (state) => state.send((commands) => commands.extend(leases, {})),
