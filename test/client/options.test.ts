@@ -38,7 +38,7 @@ it("sends requests to the path that the service is mounted at", async () => {
     return Response.json({ broken: false });
   };
   for (const url of ["https://x.example/api", "https://x.example/api/", "https://x.example"])
-    await createClient({ url, token: "t", fetch }).forceRelease("a/b");
+    await createClient({ url, token: "t", fetch }).forceRelease("a/b", { fence: 42 });
   expect(seen).toEqual([
     "https://x.example/api/v1/locks/a%2Fb",
     "https://x.example/api/v1/locks/a%2Fb",
@@ -57,17 +57,21 @@ it("P12 a client with a relative URL can be created while a page is prerendered,
   }
 });
 
-it("forceRelease() sends the fence option in the request body only if it's given", async () => {
+it("forceRelease() sends its fence, or else the limit that the service reports", async () => {
   const bodies: unknown[] = [];
-  const fetch = async (_: RequestInfo | URL, init?: RequestInit) => {
-    bodies.push(JSON.parse(String(init?.body)));
-    return Response.json({ broken: true });
+  const fetch = async (url: RequestInfo | URL, init?: RequestInit) => {
+    bodies.push([new URL(String(url)).search, JSON.parse(String(init?.body))]);
+    return Response.json({ broken: true, maxFence: 42 });
   };
   const client = createClient({ ...fine, fetch });
   expect(await client.forceRelease("a", { fence: 1_795_256_582_079_548 })).toBe(true);
   await client.forceRelease("a");
   const attemptId = expect.any(String);
-  expect(bodies).toEqual([{ attemptId, fence: 1_795_256_582_079_548 }, { attemptId }]);
+  expect(bodies).toEqual([
+    ["", { attemptId, fence: 1_795_256_582_079_548 }],
+    ["", { fence: 1 }],
+    ["?maxFence=42", { attemptId }],
+  ]);
 });
 
 it("batched extend requests stay within the service's limits on body size and lock count", () => {

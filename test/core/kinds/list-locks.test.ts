@@ -47,7 +47,8 @@ onEveryEngine("listing hundreds of locks", (fixture) => {
     const names = Array.from({ length: 230 }, (_, i) => `${prefix}:${i}`);
     const [first = "", second = "", third = ""] = names;
     await Promise.all(names.map((name) => locks.acquire(name, { metadata: { name } })));
-    const waiting = locks.acquire(first);
+    // Another client, so that its polls aren't counted.
+    const waiting = fixture.client().locks.acquire(first);
     await untilWaiting(fixture, first, 1);
     await locks.forceRelease(second);
     await fixture.gateway.command("DEL", `holdfast:{${third}}`);
