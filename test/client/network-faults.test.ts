@@ -44,7 +44,9 @@ describe("the lock service client under network and service failures", () => {
       // A retried request must not revoke the next holder's lease.
       const holder = service.directLocks.acquire(name);
       await untilWaiting(name);
-      network.fail({ ...each, when: ({ url }) => url.includes("maxFence") });
+      network.clear();
+      // The first request only reads the lock.
+      network.fail({ ...each, when: (_, index) => index === 1 });
       expect(await client.forceRelease(name)).toBe(true);
       expect(await (await holder).extend()).toBeGreaterThan(0);
     },

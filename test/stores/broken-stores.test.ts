@@ -49,7 +49,9 @@ function actsAsHolder(scriptName: string, ignored: "owner" | "owner and attempt"
   return (store) => (script, keys, args, options) => {
     if (script.name === "acquire") holder = args[2]?.split(" ", 2) ?? [];
     const isAffected = script.name === scriptName && (args[0] === holder[0]) === (ignored === "owner");
-    return store.run(script, keys, isAffected ? [...holder, ...args.slice(2)] : args, options);
+    // An extension's last argument is its token, which would also stop a stale holder.
+    const otherArgs = scriptName === "extend" ? [...args.slice(2, -1), "0"] : args.slice(2);
+    return store.run(script, keys, isAffected ? [...holder, ...otherArgs] : args, options);
   };
 }
 
