@@ -1,5 +1,4 @@
 import { HoldfastError } from "../errors.ts";
-import type { Lease } from "../lease/lease.ts";
 import type { RunOptions, Store } from "../store/store.ts";
 import { decodeInteger, decodeList, decodeString, malformedReplyError } from "./decode-replies.ts";
 import { guardScript } from "./scripts.generated.ts";
@@ -35,7 +34,7 @@ export interface GuardCaller {
   /** The guard's `namespace` option. */
   readonly namespace: string | undefined;
   /** Set if the caller passed a lease instead of its fencing token. */
-  readonly lease: Lease | undefined;
+  readonly lease: object | undefined;
 }
 
 export type GuardCommand = (

@@ -48,7 +48,7 @@ function ignoreOlderObject(error: unknown): undefined {
 }
 
 /** Accepts a lease, or a job's or `once` call's argument. A leadership or another store's lease has no namespace. */
-function namespaceOf(holder: Lease): string | undefined {
+function namespaceOf(holder: object): string | undefined {
   const lease = findOutermostLease((holder as { lease?: Lease }).lease ?? holder);
   return (lease?.keeper.commands as { namespace?: string } | undefined)?.namespace;
 }
