@@ -28,6 +28,7 @@ export { readVariable, variableNames } from "./core/platform-and-env.ts";
 export { SplitVoteError } from "./core/quorum/split-vote.ts";
 export { randomToken } from "./core/random-token.ts";
 export { hash, sameDigest, sha1, sha256 } from "./core/sha-hashes.ts";
+export { checkedDefaultNamespace } from "./core/store/check-namespace-variable.ts";
 export { describeCloudflareError } from "./core/store/cloudflare-error.ts";
 export { isQueuedReply } from "./core/store/command-replies.ts";
 export {

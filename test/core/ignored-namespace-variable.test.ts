@@ -4,6 +4,7 @@ import Redlock4 from "../../packages/sdk/compat/redlock-4/index.ts";
 import { Lock } from "../../packages/sdk/compat/upstash-lock/index.ts";
 import {
   createLocks,
+  foundQuorum,
   lockedIfPossible,
   quorumStore,
   restStore,
@@ -17,6 +18,7 @@ import { idempotent } from "../../packages/sdk/http/index.ts";
 import { durableObjectStore } from "../../packages/sdk/stores/durable-object/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { createLockManager } from "../../packages/sdk/web-locks/index.ts";
+import { lockService } from "../../packages/service/server/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
 const REJECTION = { code: "invalid-argument", message: expect.stringContaining("HOLDFAST_NAMESPACE is set") };
@@ -99,6 +101,26 @@ onEveryEngine("a client whose database is set in code", (f) => {
     }
     expect(fetchSpy).not.toHaveBeenCalled();
     expect(binding.get).not.toHaveBeenCalled();
+  });
+
+  it("foundQuorum, a quorum's health, and the lock service reject without a request", async () => {
+    const nodes = [createStore(), createStore(), createStore()];
+    await expect(foundQuorum(nodes)).rejects.toMatchObject(REJECTION);
+    await expect(quorumStore(nodes).health()).rejects.toMatchObject(REJECTION);
+    expect(fetchSpy).not.toHaveBeenCalled();
+
+    const options = { redis: { url: f.gateway.url, token: TOKEN }, operatorKey: "an-operator-key-for-tests" };
+    const init = { headers: { authorization: `Bearer ${options.operatorKey}` } };
+    const refused = await lockService(options).request("/v1/locks/a", init);
+    expect(await refused.json()).toMatchObject({ code: "misconfigured", detail: REJECTION.message });
+    const accepted = await lockService({ ...options, namespace: "shop" }).request("/v1/locks/a", init);
+    expect(accepted.status).toBe(200);
+  });
+
+  it("uses a store's inherited members", async () => {
+    vi.stubEnv("HOLDFAST_NAMESPACE", undefined);
+    const { defaultNamespace: _, ...storeWithoutLua } = memoryStore();
+    expect(await createLocks({ store: Object.create(storeWithoutLua) }).request("a", work)).toBe("done");
   });
 
   it("says that only production should keep the default namespace", async () => {

@@ -1,6 +1,7 @@
 import { MIN_TTL_MS } from "../argument-limits.ts";
 import { HoldfastError } from "../errors.ts";
 import { checkNamespace } from "../lock-names-and-keys.ts";
+import { checkedDefaultNamespace } from "../store/check-namespace-variable.ts";
 import type { Store } from "../store/store.ts";
 import { checkKnown } from "../validate-arguments.ts";
 import { checkDistinctNodes } from "./node-errors.ts";
@@ -32,7 +33,7 @@ export interface FoundingOptions
  * ```
  */
 export async function foundQuorum(stores: readonly Store[], options: FoundingOptions = {}): Promise<void> {
-  const { namespace = "holdfast", ...quorumOptions } = options;
+  const { namespace = checkedDefaultNamespace("foundQuorum"), ...quorumOptions } = options;
   checkNamespace(namespace);
   checkKnown(
     quorumOptions,

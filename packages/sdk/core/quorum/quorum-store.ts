@@ -1,5 +1,6 @@
 import type { CommandStore } from "../commands/store-without-lua.ts";
 import { checkNamespace } from "../lock-names-and-keys.ts";
+import { checkedDefaultNamespace } from "../store/check-namespace-variable.ts";
 import type { Reply, Store } from "../store/store.ts";
 import { checkKnown, checkSignal } from "../validate-arguments.ts";
 import { listQuorumLocks } from "./inspect.ts";
@@ -65,7 +66,7 @@ export function quorumStore(nodes: readonly Store[], options: QuorumOptions = {}
       return (await execute(options)) as Reply;
     },
     scan: (cursor, pattern, count, options = {}) => scanQuorumKeys(quorum, cursor, pattern, count, options),
-    async health(namespace = "holdfast", options = {}) {
+    async health(namespace = checkedDefaultNamespace("health"), options = {}) {
       const { signal } = checkKnown(options, ["signal"], "health option");
       checkNamespace(namespace);
       checkSignal(signal);

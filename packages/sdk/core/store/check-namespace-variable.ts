@@ -29,15 +29,25 @@ export function withNamespaceCheck(
       hasPassed ||= !isVariableSet(workerEnv);
       return hasPassed ? send.apply(store, args) : Promise.reject(ignoredVariableError(apiName));
     };
-  return {
+  const wrapper: Store = {
     ...store,
     run: checked((...args) => store.run(...args)),
     ...(store.scan && { scan: checked(store.scan) }),
     ...(store.subscribe && { subscribe: checked(store.subscribe) }),
-    // Spreading doesn't copy a class's methods.
     ...(store.slotOf && { slotOf: store.slotOf.bind(store) }),
     defaultNamespace: () => DEFAULT_NAMESPACE,
   };
+  // Spreading doesn't copy inherited members, such as a class's getters.
+  return new Proxy(wrapper, {
+    get: (own, key) => Reflect.get(key in own ? own : store, key),
+    has: (own, key) => key in own || key in store,
+  });
+}
+
+/** For a call that has no client. @throws HoldfastError `invalid-argument` if it would ignore the variable. */
+export function checkedDefaultNamespace(apiName: string): string {
+  if (isVariableSet(undefined)) throw ignoredVariableError(apiName);
+  return DEFAULT_NAMESPACE;
 }
 
 function isVariableSet(workerEnv: object | undefined): boolean {
@@ -51,7 +61,7 @@ function ignoredVariableError(apiName: string): HoldfastError {
   const fix = /^[A-Z]/.test(apiName) ? "a createLocks({ store, namespace }) client" : "the namespace option";
   return invalid(
     `${NAMESPACE_VARIABLE} is set, but ${apiName} would ignore it because its database is set in code. Pass ${fix} ` +
-      `with the variable's value. If production already ran without one, keep its locks and records by using ` +
+      `with the variable's value. If production already ran without it, keep its locks and records by using ` +
       `"${DEFAULT_NAMESPACE}" in production only, never in staging or previews.`,
   );
 }

@@ -7,7 +7,7 @@ import { formatUnexpectedError, toProblem } from "../instance/error-to-problem-d
 import type { ServiceApp, ServiceEnv } from "../instance/handler-types.ts";
 import { getService } from "../instance/service-state.ts";
 import { clientClosedResponse } from "../locks/send-lease-or-release.ts";
-import type { LockServiceOptions } from "../options/options.ts";
+import { checkNamespaceVariable, type LockServiceOptions } from "../options/options.ts";
 import { Problem } from "../problem-response.ts";
 import { bodyLimit, drainRejectedBody } from "../validate-input.ts";
 import { observeRequest } from "./after-request-middleware.ts";
@@ -51,6 +51,7 @@ export function lockService<E extends Env = Env>(
     c.set("arrivedAt", performance.now());
     const serviceOptions = getOptions(c as unknown as Context<E>);
     c.set("options", serviceOptions);
+    checkNamespaceVariable(serviceOptions);
     c.set("service", getService(serviceOptions));
     await next();
   };

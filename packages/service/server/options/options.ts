@@ -1,5 +1,5 @@
 import type { AcksOptions, QuorumOptions } from "@holdfast/sdk";
-import { parseUrl } from "@holdfast/sdk/internal";
+import { checkedDefaultNamespace, parseUrl } from "@holdfast/sdk/internal";
 import { z } from "@hono/zod-openapi";
 import type { Scope } from "../../protocol/index.ts";
 import { misconfigured } from "../problem-response.ts";
@@ -29,7 +29,7 @@ export interface LockServiceOptions {
   readonly acks?: AcksOptions;
   /**
    * Isolates services that share a database. Must be 1 to 64 characters from `A-Z a-z 0-9 _ . : -`. Default:
-   * `holdfast`, as in the SDK.
+   * `holdfast`. Requests fail as `misconfigured` if that would ignore `HOLDFAST_NAMESPACE`.
    */
   readonly namespace?: string;
   /** The bearer token with full permissions. Use at least 16 characters, ideally 32 bytes from `openssl rand`. */
@@ -127,6 +127,19 @@ export function checkOptions(options: LockServiceOptions): ValidatedOptions {
     keyCacheMs: checkOption(keyCacheMsSchema, options.keyCacheMs, OPTION_NAMES.keyCacheMs),
     jwt: checkIssuers(options.jwt ?? [], OPTION_NAMES.jwt, namespace),
   };
+}
+
+/**
+ * Call this for each request instead of when the service is created, which a build may do too.
+ *
+ * @throws Problem `misconfigured` if the service would ignore `HOLDFAST_NAMESPACE`.
+ */
+export function checkNamespaceVariable({ namespace }: LockServiceOptions): void {
+  try {
+    if (namespace === undefined) checkedDefaultNamespace("lockService");
+  } catch (error) {
+    throw misconfigured((error as Error).message);
+  }
 }
 
 /** Limits for the lock history. */

@@ -57,7 +57,7 @@ function parseOptions(env: ServiceVariables): LockServiceOptions {
     nodes: readJsonVariable(env, "HOLDFAST_NODES"),
     quorum: readJsonVariable(env, "HOLDFAST_QUORUM"),
     acks: readJsonVariable(env, "HOLDFAST_ACKS"),
-    namespace: readNamespaceVariable(env) || undefined,
+    namespace: readNamespaceVariable(env) || "holdfast",
     allowedOrigins: readVariable(env, "HOLDFAST_ALLOWED_ORIGINS")
       .split(/[\s,]+/)
       .filter((origin) => origin !== ""),
