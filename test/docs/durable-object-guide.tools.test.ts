@@ -315,7 +315,7 @@ describe("the Durable Object guide", { timeout: 120_000 }, () => {
             async function write({ fence }) {
               const others = holders++;
               await scheduler.wait(20);
-              const { outcome } = await createGuard({ store }).set(key, "paid", { fence });
+              const { outcome } = await createGuard({ store, namespace: "holdfast" }).set(key, "paid", { fence });
               holders--;
               return { result: { others, isStale: outcome === "stale" } };
             }

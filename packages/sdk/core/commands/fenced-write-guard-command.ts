@@ -29,27 +29,17 @@ export interface GuardReply {
   readonly value: string | null;
 }
 
-/** Tells a store that keeps each namespace's values apart where to find those that `update` wrote. */
-export interface GuardCaller {
-  /** The guard's `namespace` option. */
-  readonly namespace: string | undefined;
-  /** Set if the caller passed a lease instead of its fencing token. */
-  readonly lease: object | undefined;
-}
-
-export type GuardCommand = (
-  request: GuardRequest,
-  options: RunOptions,
-  caller?: GuardCaller,
-) => Promise<GuardReply>;
+export type GuardCommand = (request: GuardRequest, options: RunOptions) => Promise<GuardReply>;
 
 /** A store that implements the guard directly, as `CommandStore` does for locks. */
 export interface GuardStore extends Store {
-  guardCommand(store: Store): GuardCommand;
+  guardCommand(store: Store, namespace?: string): GuardCommand;
 }
 
-export function guardCommand(store: Store): GuardCommand {
-  if (("guardCommand" satisfies keyof GuardStore) in store) return (store as GuardStore).guardCommand(store);
+/** @param namespace - Only matters to a store that keeps each namespace's values apart. */
+export function guardCommand(store: Store, namespace?: string): GuardCommand {
+  if (("guardCommand" satisfies keyof GuardStore) in store)
+    return (store as GuardStore).guardCommand(store, namespace);
   return async ({ key, fenceKey, keepMs, fence, writer, number, action }, options) => {
     const [value, ttlMs = 0] = action.type === "set" ? [action.value, action.ttlMs] : [""];
     const args = [fence, writer, number, keepMs, action.type, value, ttlMs].map(String);

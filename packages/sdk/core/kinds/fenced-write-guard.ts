@@ -17,8 +17,8 @@ export interface GuardOptions extends StoreOption {
    */
   readonly keepMs?: number;
   /**
-   * On a Durable Object, the namespace whose `update` values the guard shares. Default: the namespace of the lease that
-   * you pass to a call, or `holdfast` if you pass only a token. Other stores share values across namespaces.
+   * On a Durable Object, the namespace whose values the guard shares with `update`. Calls reject without it if the
+   * Worker's locks have a namespace. Other stores share values across namespaces. Default: `holdfast`.
    */
   readonly namespace?: string | undefined;
   /** Overrides the platform's random number source in tests. */
@@ -114,16 +114,15 @@ export function createGuard(options: GuardOptions = {}): Guard {
   checkMs("keepMs", keepMs, 60_000, 30 * DAY_MS);
   if (namespace !== undefined) checkNamespace(namespace);
   checkClock(clock);
-  const runGuardCommand = guardCommand(store);
+  const runGuardCommand = guardCommand(store, namespace);
   let writerId = "";
   let requestCount = 0;
 
   function sendGuardCommand(
     key: string,
-    options: GuardedDeleteOptions,
+    { fence, signal }: GuardedDeleteOptions,
     action: GuardAction,
   ): Promise<GuardReply> {
-    const { fence, signal } = options;
     checkWhole("fence", fence, 1, Number.MAX_SAFE_INTEGER);
     checkSignal(signal);
     const fenceKey = buildFenceKey(key);
@@ -131,7 +130,6 @@ export function createGuard(options: GuardOptions = {}): Guard {
     return runGuardCommand(
       { key, fenceKey, keepMs, fence, writer: writerId, number: ++requestCount, action },
       { signal },
-      { namespace, lease: isLease(options) ? options : undefined },
     );
   }
 
@@ -169,11 +167,8 @@ export function createGuard(options: GuardOptions = {}): Guard {
 
 /** Accepts any kind of lease as the options, including a nested lease, whose members would look like unknown options. */
 function checkOptions<T extends object>(options: T, knownKeys: readonly string[], optionLabel: string): T {
-  return isLease(options) ? options : checkKnown(options, knownKeys, optionLabel);
-}
-
-function isLease(options: object): options is Lease {
-  return typeof (options as Partial<Lease> | undefined)?.remainingMs === "function";
+  const isLease = typeof (options as Partial<Lease> | undefined)?.remainingMs === "function";
+  return isLease ? options : checkKnown(options, knownKeys, optionLabel);
 }
 
 const MAX_KEY_LENGTH = 512;

@@ -16,7 +16,7 @@ import {
   unexpectedResponseError,
 } from "./classify-errors.ts";
 import type { DurableObjectStub, HoldfastBinding } from "./cloudflare-types.ts";
-import { guardAcrossObjects, rememberUpdatedKey } from "./guard-across-objects.ts";
+import { guardInNamespace } from "./guard-namespace.ts";
 import { checkNotOverloaded, clearOverload, recordOverload } from "./overload-cooldown.ts";
 import { encodeTaggedJson } from "./type-preserving-json.ts";
 import {
@@ -36,8 +36,7 @@ const REQUEST_TIMEOUT_MS = 5000;
  * Creating it performs no I/O, so you can do so per request or at module scope.
  *
  * Each namespace is one object, which runs commands one at a time. To scale out, use multiple namespaces. `update`
- * values are stored in their lock's object. Guards use the default namespace's object, and also that of their lease or
- * `namespace` option, which takes a second request.
+ * values are stored in their lock's object, and guard values in the object of the guard's `namespace`.
  *
  * It supports the same features as `memoryStore()`. `transaction`, custom scripts, quorums, the lock service, and the
  * CLI require Redis.
@@ -74,7 +73,7 @@ export function durableObjectStore(binding: HoldfastBinding | Store): Store {
     ...createCommandStore("durableObjectStore()", (commandCall, options) =>
       sendCommand(binding, commandCall, options),
     ),
-    ...guardAcrossObjects(binding),
+    ...guardInNamespace(binding),
     subscribe: createSubscribe(systemClock, REQUEST_TIMEOUT_MS, (...listenArgs) =>
       listenToChannel(binding, ...listenArgs),
     ),
@@ -93,7 +92,6 @@ async function sendCommand(
   options: RunOptions,
 ): Promise<unknown> {
   checkBinding(binding);
-  rememberUpdatedKey(binding, commandCall);
   const requestInit = { method: "POST", headers: versionHeaders(), body: encodeTaggedJson(commandCall) };
   const { status, version, text } = await withRetries(
     systemClock,
@@ -164,6 +162,6 @@ async function listenToChannel(
 
 /** Each try needs a new stub. A stub stays broken after an error, and only the request that created it can use it. */
 function newStub(binding: HoldfastBinding, namespace: string): DurableObjectStub {
-  // Guard keys have no namespace, so they use the default object.
+  // A guard without a namespace uses the default object.
   return binding.get(binding.idFromName(namespace || DEFAULT_NAMESPACE) as never) as DurableObjectStub;
 }

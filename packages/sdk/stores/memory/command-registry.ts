@@ -5,7 +5,7 @@ import { isTaskLock } from "../../runs/commands/redis-key-names.ts";
 import type { Task } from "../../runs/commands/task-commands.ts";
 import type { CommandContext, Database } from "./database/database.ts";
 import { lockNamesTable } from "./database/lock-names-table.ts";
-import { runGuardedAction, runGuardedActionOnCopy } from "./guard-command.ts";
+import { runGuardedAction } from "./guard-command.ts";
 import { first } from "./is-first-command.ts";
 import { begin } from "./jobs/begin-attempt.ts";
 import { readWithRunningAttempts } from "./jobs/detect-crashed-attempts.ts";
@@ -59,7 +59,6 @@ export const COMMANDS = {
   "acquire-and-read": acquireAndRead,
   "write-and-release": writeAndRelease,
   guard: runGuardedAction,
-  "guard-copy": runGuardedActionOnCopy,
 
   first,
 

@@ -50,26 +50,3 @@ export function runGuardedAction(
   }
   return { fence, value: null };
 }
-
-export interface CopyReply extends GuardReply {
-  /** Whether `update` has changed the value since a guard last wrote it, which makes this object's value the real one. */
-  readonly isUpdated: boolean;
-}
-
-/**
- * Repeats a guarded action in the Durable Object that holds a namespace's `update` values. It also keeps what the guard
- * wrote under the fence key, which guards can't use, to recognize any later change as `update`'s, even a deletion.
- */
-export function runGuardedActionOnCopy(context: CommandContext, request: GuardRequest): CopyReply {
-  const { key, fenceKey, fence, writer, number, action } = request;
-  const values = valuesTable(context);
-  const fenceRecord = fencesTable(context).get(key);
-  const isRetry = fenceRecord?.fence === fence && number <= (fenceRecord.writes.get(writer) ?? 0);
-  const reply = runGuardedAction(context, request);
-  const value = values.get(key);
-  if (action.type !== "get" && reply.fence === fence && !isRetry) {
-    if (value) values.set(fenceKey, { ...value });
-    else values.delete(fenceKey);
-  }
-  return { ...reply, isUpdated: value?.text !== values.get(fenceKey)?.text };
-}
