@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from "vitest";
+import Redlock from "../../packages/sdk/compat/redlock/index.ts";
 import {
   createLocks,
   type Lease,
@@ -7,6 +8,7 @@ import {
   restStore,
 } from "../../packages/sdk/core/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
+import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { createLockManager } from "../../packages/sdk/web-locks/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { restOptions } from "./waiting/waiter-and-queue-helpers.ts";
@@ -31,6 +33,7 @@ const RUNNING: Record<string, Call> = {
     const outer = await locks.acquire(name);
     await locks.request(name, { within: outer }, ({ signal }) => work(signal)).finally(() => outer.release());
   },
+  "redlock's using": (locks, name, work) => new Redlock([locks]).using([name], 5000, work),
   "a web lock": (locks, name, work) =>
     createLockManager(locks)
       .request(name, (lock) => work(lock.signal))
@@ -76,6 +79,21 @@ onEveryEngine("close() while a callback is running", (f) => {
       await result;
     },
   );
+
+  it("holds the lock until the callback of redlock's using returns on three servers", async () => {
+    const stores = [memoryStore(), memoryStore(), memoryStore()];
+    const clients = stores.map((store) => createLocks({ store }));
+    const areHeld = () =>
+      Promise.all(stores.map(async (store) => (await createLocks({ store }).inspect("a")).held));
+    const using: Call = (_, name, work) => new Redlock(clients).using([name], 5000, work);
+    const { signal, finish, result } = await start(using, clients[0] as Locks, "a");
+    const closed = Promise.all(clients.map((locks) => locks.close()));
+    await new Promise((resolve) => setTimeout(resolve, 1000));
+    expect([signal.aborted, await areHeld()]).toEqual([true, [true, true, true]]);
+    finish();
+    await Promise.all([result, closed]);
+    expect(await areHeld()).toEqual([false, false, false]);
+  });
 
   it("waits for a running once() call to store its result", async () => {
     const [key, idle] = [f.name(), f.name()];

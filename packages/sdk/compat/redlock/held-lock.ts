@@ -3,6 +3,7 @@ import type { Locks } from "../../core/create-locks.ts";
 import { startCallback } from "../../core/lease/extend-before-callback.ts";
 import { keepAlive, releaseAfterCallback } from "../../core/lease/held-lease.ts";
 import type { Lease } from "../../core/lease/lease.ts";
+import { getOutermostLease } from "../../core/lease/reentrant-lease.ts";
 import type { LockSource } from "../resolve-client-and-acquire.ts";
 
 /** A client as passed to the constructor. */
@@ -54,8 +55,11 @@ export class Holding {
    */
   begin<T>(fn: () => T | Promise<T>): T | Promise<T> {
     this.signal.throwIfAborted();
-    const [lease] = this.#leases.values();
-    return lease && this.#quorumSize === 1 ? startCallback(lease, fn) : fn();
+    const leases = [...this.#leases.values()];
+    if (leases[0] && this.#quorumSize === 1) return startCallback(leases[0], fn);
+    // Make each client's `close()` wait for `fn`, as `startCallback` does.
+    for (const lease of leases) getOutermostLease(lease).leaseState.openWork++;
+    return fn();
   }
 
   get owner(): string {
@@ -71,7 +75,9 @@ export class Holding {
     if (this.#isClosed) return void releaseAfterCallback(lease);
     this.#leases.set(client, lease);
     lease.signal.addEventListener("abort", () => {
-      if (this.#isClosed || this.expiresAt() > 0) return;
+      // A closing client aborts its lease's signal while the lease is still valid.
+      const usableLeases = [...this.#leases.values()].filter(({ signal }) => !signal.aborted);
+      if (this.#isClosed || this.signal.aborted || usableLeases.length >= this.#quorumSize) return;
       this.signal.error = lease.signal.reason;
       this.#lossController.abort(lease.signal.reason);
     });
