@@ -158,6 +158,21 @@ describe.each(QUORUMS)("a vote with a higher token on %s", (_, connect) => {
     expect(requestCount).toBe(1);
     service.link = healthyLink;
   });
+
+  it("isn't a loss while the only other node with the lease is down", async () => {
+    const { locks, service } = await connect();
+    await sleep(100);
+    await issueFutureTokens(2);
+    service.link = ({ node, deliver }) => (node === 2 ? sleep(200).then(deliver) : deliver());
+    const lease = await mutex(locks);
+    await sleep(500);
+    await singleNode(0).forceRelease("a");
+
+    service.link = ({ node, deliver }) => (node === 1 ? dropRequest() : deliver());
+    await expect(lease.extend()).rejects.toMatchObject({ code: "unavailable" });
+    service.link = healthyLink;
+    expect(await lease.extend()).toBeGreaterThan(0);
+  });
 });
 
 describe("plain HTTP", () => {
