@@ -1,5 +1,6 @@
 import { Hono } from "hono";
 import { describe, expect, it, vi } from "vitest";
+import { systemClock } from "../../../packages/sdk/core/clock.ts";
 import { type Clock, createLocks, type Lease } from "../../../packages/sdk/core/index.ts";
 import { createCron, createCronOver, createOnce, storeCommands } from "../../../packages/sdk/cron/index.ts";
 import { lockRoute } from "../../../packages/sdk/http/hono/index.ts";
@@ -147,7 +148,8 @@ onEveryEngine("P14 on a slow network", (fixture) => {
   it.each([500, 10_000])(
     "the callback still runs if latency consumes part of a %i ms lease",
     async (ttlMs) => {
-      const { locks, network } = fixture.client({ timeoutMs: 20_000 });
+      // Blocked periods are remembered per clock, and other tests move the shared one while their callbacks run.
+      const { locks, network } = fixture.client({ timeoutMs: 20_000, clock: { ...systemClock } });
       await locks.request(fixture.name(), () => {});
       network.fail({
         action: "delay-reply",

@@ -49,9 +49,26 @@ onEveryRoute("a lease that's lost before its work finishes", ({ connect }) => {
       await expect(block()).rejects.toMatchObject({ code: "lost", reason });
     });
 
-    it("makes lockedResponse reject", async () => {
-      const respond = () => work().then(() => new Response(null));
-      await expect(lockedResponse(connect(), "a", SHORT, respond)).rejects.toMatchObject({ code: "lost" });
+    it("makes lockedResponse reject with a response that has no body", async () => {
+      const response = new Response(null, { status: 204 });
+      const error = await caught(lockedResponse(connect(), "a", SHORT, () => work().then(() => response)));
+      expect((error as LockLostError).result).toBe(response);
+    });
+
+    it("gives an outer request's error no result, because its function didn't finish", async () => {
+      const locks = connect();
+      const error = await caught(locks.request("outer", () => locks.request("a", SHORT, work)));
+      expect(error).toMatchObject({ code: "lost", lock: "a" });
+      expect(error).not.toHaveProperty("result");
+    });
+
+    it("makes await using throw, although the block logged the remaining time", async () => {
+      const block = async () => {
+        await using lease = await connect().acquire("a", SHORT);
+        await work();
+        lease.remainingMs();
+      };
+      await expect(block()).rejects.toMatchObject({ code: "lost", reason });
     });
 
     it("doesn't stop lockedIfPossible from returning the result", async () => {
@@ -63,6 +80,21 @@ onEveryRoute("a lease that's lost before its work finishes", ({ connect }) => {
       const fail = () => lose().then(() => Promise.reject(failure));
       await expect(connect().request("a", SHORT, fail)).rejects.toBe(failure);
     });
+  });
+});
+
+onEveryRoute("a release that's repeated after many later leases", ({ connect }) => {
+  it.each([
+    ["released", (lease: Lease) => lease.release()],
+    ["lost", () => connect().forceRelease("a")],
+  ])("still answers %s", async (outcome, end) => {
+    const locks = connect();
+    const lease = await locks.acquire("a");
+    const json = lease.handOver();
+    await end(lease);
+    for (let i = 0; i < 20; i++) await locks.request("a", () => {});
+    await using _next = await locks.acquire("a");
+    expect(await locks.adopt(json).release()).toBe(outcome);
   });
 });
 

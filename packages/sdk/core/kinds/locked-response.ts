@@ -122,7 +122,7 @@ type ResponseCallback = (lease: Lease) => Response | Promise<Response>;
  * also makes `waitUntil` and `close()` wait for the body.
  */
 function respondUnderLock(
-  requestLock: (callback: (lease: Lease) => Promise<void>) => Promise<unknown>,
+  requestLock: (callback: (lease: Lease) => Promise<unknown>) => Promise<unknown>,
   fn: ResponseCallback,
   signal: AbortSignal | undefined,
   cancelOnDisconnect: boolean,
@@ -139,19 +139,19 @@ function respondUnderLock(
       await lockReleasePromise.catch(() => {});
     }
 
-    async function runAndRelayBody(lease: Lease): Promise<void> {
+    /** Returns the response, which becomes the `result` of a LockLostError. */
+    async function runAndRelayBody(lease: Lease): Promise<Response> {
       response = checkResponse(await fn(lease));
+      if (!response.body) return response;
       const lossSignal = actualLossSignal(lease);
       const combinedSignal = cancelOnDisconnect
         ? combineSignals(lossSignal, signal, cancelController.signal)
         : undefined;
       stopSignal = combinedSignal?.signal;
       try {
-        const responseParts =
-          response.body && (await partsToCopy(response, response.body, stopSignal ?? lossSignal));
-        if (lossSignal.aborted) responseParts?.body.cancel(lossSignal.reason).catch(() => {});
+        const responseParts = await partsToCopy(response, response.body, stopSignal ?? lossSignal);
+        if (lossSignal.aborted) responseParts.body.cancel(lossSignal.reason).catch(() => {});
         lossSignal.throwIfAborted();
-        if (!responseParts) return;
         const newBodyRelay = new BodyRelay(responseParts.body, responseParts.head.headers, {
           signal,
           onCancel,
@@ -159,6 +159,7 @@ function respondUnderLock(
         resolve(copyResponse(response, { ...responseParts, body: newBodyRelay.body }));
         bodyRelay = newBodyRelay;
         await bodyRelay.readSource(stopSignal ?? lossSignal);
+        return response;
       } finally {
         combinedSignal?.stop();
         if (combinedSignal && bodyRelay?.sourceCleanup)
