@@ -6,10 +6,12 @@ import {
   LockLostError,
   type Locks,
   restStore,
+  type Store,
 } from "../../packages/sdk/core/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { createLockManager } from "../../packages/sdk/web-locks/index.ts";
+import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { restOptions } from "./waiting/waiter-and-queue-helpers.ts";
 
@@ -80,13 +82,20 @@ onEveryEngine("close() while a callback is running", (f) => {
     },
   );
 
-  it("holds the lock until the callback of redlock's using returns on three servers", async () => {
+  it("holds the lock until the callback of redlock's using returns on three servers, one of which votes late", async () => {
     const stores = [memoryStore(), memoryStore(), memoryStore()];
-    const clients = stores.map((store) => createLocks({ store }));
+    const lateVote = gate();
+    const withLateVote = (store: Store): Store => ({
+      ...store,
+      run: (...args) => lateVote.opened.then(() => store.run(...args)),
+    });
+    const clients = stores.map((store, i) => createLocks({ store: i === 2 ? withLateVote(store) : store }));
     const areHeld = () =>
       Promise.all(stores.map(async (store) => (await createLocks({ store }).inspect("a")).held));
     const using: Call = (_, name, work) => new Redlock(clients).using([name], 5000, work);
     const { signal, finish, result } = await start(using, clients[0] as Locks, "a");
+    lateVote.open();
+    await vi.waitFor(async () => expect(await areHeld()).toEqual([true, true, true]));
     const closed = Promise.all(clients.map((locks) => locks.close()));
     await new Promise((resolve) => setTimeout(resolve, 1000));
     expect([signal.aborted, await areHeld()]).toEqual([true, [true, true, true]]);

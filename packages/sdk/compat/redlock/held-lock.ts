@@ -33,6 +33,7 @@ export class Holding {
   /** Aborts when a lost lease leaves the lock without a majority. The abort reason comes from that lease. */
   readonly signal: RedlockAbortSignal = this.#lossController.signal;
   #isClosed = false;
+  #hasRoutine = false;
 
   constructor(quorumSize: number) {
     this.#quorumSize = quorumSize;
@@ -58,6 +59,7 @@ export class Holding {
     const leases = [...this.#leases.values()];
     if (leases[0] && this.#quorumSize === 1) return startCallback(leases[0], fn);
     // Make each client's `close()` wait for `fn`, as `startCallback` does.
+    this.#hasRoutine = true;
     for (const lease of leases) getOutermostLease(lease).leaseState.openWork++;
     return fn();
   }
@@ -74,6 +76,8 @@ export class Holding {
   add(client: Client, lease: Lease): void {
     if (this.#isClosed) return void releaseAfterCallback(lease);
     this.#leases.set(client, lease);
+    // A late vote may be all that keeps the majority if another server loses its vote.
+    if (this.#hasRoutine) getOutermostLease(lease).leaseState.openWork++;
     lease.signal.addEventListener("abort", () => {
       // A closing client aborts its lease's signal while the lease is still valid.
       const usableLeases = [...this.#leases.values()].filter(({ signal }) => !signal.aborted);
