@@ -115,6 +115,12 @@ onEveryEngine("a client whose database is set in code", (f) => {
     expect(await refused.json()).toMatchObject({ code: "misconfigured", detail: REJECTION.message });
     const accepted = await lockService({ ...options, namespace: "shop" }).request("/v1/locks/a", init);
     expect(accepted.status).toBe(200);
+
+    vi.stubEnv("HOLDFAST_NAMESPACE", undefined);
+    const inWorker = await lockService(() => options).request("/v1/locks/a", init, {
+      HOLDFAST_NAMESPACE: "staging",
+    });
+    expect(await inWorker.json()).toMatchObject({ code: "misconfigured" });
   });
 
   it("uses a store's inherited members", async () => {

@@ -45,8 +45,8 @@ export function withNamespaceCheck(
 }
 
 /** For a call that has no client. @throws HoldfastError `invalid-argument` if it would ignore the variable. */
-export function checkedDefaultNamespace(apiName: string): string {
-  if (isVariableSet(undefined)) throw ignoredVariableError(apiName);
+export function checkedDefaultNamespace(apiName: string, workerEnv?: object): string {
+  if (isVariableSet(workerEnv)) throw ignoredVariableError(apiName);
   return DEFAULT_NAMESPACE;
 }
 

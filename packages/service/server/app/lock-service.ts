@@ -51,7 +51,7 @@ export function lockService<E extends Env = Env>(
     c.set("arrivedAt", performance.now());
     const serviceOptions = getOptions(c as unknown as Context<E>);
     c.set("options", serviceOptions);
-    checkNamespaceVariable(serviceOptions);
+    checkNamespaceVariable(serviceOptions, c.env as object | undefined);
     c.set("service", getService(serviceOptions));
     await next();
   };

@@ -134,9 +134,12 @@ export function checkOptions(options: LockServiceOptions): ValidatedOptions {
  *
  * @throws Problem `misconfigured` if the service would ignore `HOLDFAST_NAMESPACE`.
  */
-export function checkNamespaceVariable({ namespace }: LockServiceOptions): void {
+export function checkNamespaceVariable(
+  { namespace }: LockServiceOptions,
+  workerEnv: object | undefined,
+): void {
   try {
-    if (namespace === undefined) checkedDefaultNamespace("lockService");
+    if (namespace === undefined) checkedDefaultNamespace("lockService", workerEnv);
   } catch (error) {
     throw misconfigured((error as Error).message);
   }
