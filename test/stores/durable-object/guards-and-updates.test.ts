@@ -8,7 +8,10 @@ const runtime = withRuntime();
 describe.each([undefined, "holdfast", "shop"])("with the namespace %s", (namespace) => {
   it("a guard and update read each other's writes and deletions", async () => {
     const [store, key] = [objectStore(runtime), crypto.randomUUID()];
-    const [locks, guard] = [createLocks({ store, namespace }), createGuard({ store, namespace })];
+    const [locks, guard] = [
+      createLocks({ store, namespace }),
+      createGuard({ store, namespace: namespace ?? "holdfast" }),
+    ];
     const read = () => locks.request(key, (lease) => guard.get(key, lease));
     await locks.update(key, () => "100");
     expect(await read()).toMatchObject({ value: "100" });
@@ -23,17 +26,19 @@ describe.each([undefined, "holdfast", "shop"])("with the namespace %s", (namespa
   });
 });
 
-it("a guard needs a namespace if the Worker's locks have one, and finds its earlier values in the default", async () => {
+it("a guard without a namespace accepts only a lease from the default one, whatever other clients exist", async () => {
   const [store, key] = [objectStore(runtime), crypto.randomUUID()];
   const guard = createGuard({ store });
-  await guard.set(key, "earlier", { fence: 1 });
-  await using lease = await createLocks({ store, namespace: "shop" }).acquire(key);
-  for (const options of [lease, { fence: lease.fence }])
-    await expect(guard.get(key, options)).rejects.toMatchObject({
-      code: "invalid-argument",
-      message: expect.stringContaining("createGuard({ store, namespace })"),
-    });
-  expect(await createGuard({ store, namespace: "holdfast" }).get(key, lease)).toMatchObject({
-    value: "earlier",
+  const rejection = {
+    code: "invalid-argument",
+    message: expect.stringContaining("createGuard({ store, namespace })"),
+  };
+  await expect(guard.get(key, { fence: 1 })).rejects.toMatchObject(rejection);
+  await using shopLease = await createLocks({ store, namespace: "shop" }).acquire(key);
+  await expect(guard.get(key, shopLease)).rejects.toMatchObject(rejection);
+  await using lease = await createLocks({ store }).acquire(key);
+  await guard.set(key, "stored", lease);
+  expect(await createGuard({ store, namespace: "holdfast" }).get(key, { fence: lease.fence })).toMatchObject({
+    value: "stored",
   });
 });

@@ -16,7 +16,7 @@ const clock = { ...systemClock, wall: now };
 const locks = createLocks({ store, clock });
 const cron = createCron({ store, clock });
 const once = createOnce({ store, clock });
-const guard = createGuard({ store });
+const guard = createGuard({ store, namespace: "holdfast" });
 
 /** Each operation receives an unused name. */
 const USES: Readonly<Record<string, (name: string) => Promise<unknown>>> = {

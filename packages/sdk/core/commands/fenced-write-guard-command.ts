@@ -29,7 +29,12 @@ export interface GuardReply {
   readonly value: string | null;
 }
 
-export type GuardCommand = (request: GuardRequest, options: RunOptions) => Promise<GuardReply>;
+/** @param holder - The call's options, which may be a lease. */
+export type GuardCommand = (
+  request: GuardRequest,
+  options: RunOptions,
+  holder?: object,
+) => Promise<GuardReply>;
 
 /** A store that implements the guard directly, as `CommandStore` does for locks. */
 export interface GuardStore extends Store {

@@ -17,8 +17,8 @@ export interface GuardOptions extends StoreOption {
    */
   readonly keepMs?: number;
   /**
-   * On a Durable Object, the namespace whose values the guard shares with `update`. Calls reject without it if the
-   * Worker's locks have a namespace. Other stores share values across namespaces. Default: `holdfast`.
+   * On a Durable Object, the namespace whose values the guard shares with `update`. Calls reject without it, unless
+   * you pass them a lease from the default namespace, `holdfast`. Other stores share values across namespaces.
    */
   readonly namespace?: string | undefined;
   /** Overrides the platform's random number source in tests. */
@@ -120,9 +120,10 @@ export function createGuard(options: GuardOptions = {}): Guard {
 
   function sendGuardCommand(
     key: string,
-    { fence, signal }: GuardedDeleteOptions,
+    options: GuardedDeleteOptions,
     action: GuardAction,
   ): Promise<GuardReply> {
+    const { fence, signal } = options;
     checkWhole("fence", fence, 1, Number.MAX_SAFE_INTEGER);
     checkSignal(signal);
     const fenceKey = buildFenceKey(key);
@@ -130,6 +131,7 @@ export function createGuard(options: GuardOptions = {}): Guard {
     return runGuardCommand(
       { key, fenceKey, keepMs, fence, writer: writerId, number: ++requestCount, action },
       { signal },
+      options,
     );
   }
 

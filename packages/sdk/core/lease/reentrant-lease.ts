@@ -39,9 +39,14 @@ export async function createNestedLease(
 
 /** @throws HoldfastError `invalid-argument` if `candidateLease` isn't a Holdfast lease. */
 export function getOutermostLease(candidateLease: Lease): HeldLease {
-  const lease = (candidateLease as { [OUTERMOST_LEASE]?: Lease } | null)?.[OUTERMOST_LEASE] ?? candidateLease;
-  if (!isHeldLease(lease)) throw invalid('the "within" option must be a lease.');
+  const lease = findOutermostLease(candidateLease);
+  if (!lease) throw invalid('the "within" option must be a lease.');
   return lease;
+}
+
+export function findOutermostLease(candidate: unknown): HeldLease | undefined {
+  const lease = (candidate as { [OUTERMOST_LEASE]?: Lease } | null)?.[OUTERMOST_LEASE] ?? candidate;
+  return isHeldLease(lease) ? lease : undefined;
 }
 
 function checkLeaseCoversLock(lease: HeldLease, lockTarget: Target): void {

@@ -16,7 +16,7 @@ import {
   unexpectedResponseError,
 } from "./classify-errors.ts";
 import type { DurableObjectStub, HoldfastBinding } from "./cloudflare-types.ts";
-import { guardInNamespace } from "./guard-namespace.ts";
+import { GUARD_IN_NAMESPACE } from "./guard-namespace.ts";
 import { checkNotOverloaded, clearOverload, recordOverload } from "./overload-cooldown.ts";
 import { encodeTaggedJson } from "./type-preserving-json.ts";
 import {
@@ -73,7 +73,7 @@ export function durableObjectStore(binding: HoldfastBinding | Store): Store {
     ...createCommandStore("durableObjectStore()", (commandCall, options) =>
       sendCommand(binding, commandCall, options),
     ),
-    ...guardInNamespace(binding),
+    ...GUARD_IN_NAMESPACE,
     subscribe: createSubscribe(systemClock, REQUEST_TIMEOUT_MS, (...listenArgs) =>
       listenToChannel(binding, ...listenArgs),
     ),

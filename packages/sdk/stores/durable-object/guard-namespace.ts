@@ -1,38 +1,34 @@
 import type { GuardStore } from "../../core/commands/fenced-write-guard-command.ts";
 import type { CommandStore } from "../../core/commands/store-without-lua.ts";
 import { invalid } from "../../core/errors.ts";
+import type { Lease } from "../../core/lease/lease.ts";
+import { findOutermostLease } from "../../core/lease/reentrant-lease.ts";
 import { DEFAULT_NAMESPACE } from "../../core/store/env-vars.ts";
 import { lockCommands } from "../memory/client/lock-commands.ts";
 import { createSender } from "../memory/client/send-command.ts";
-import type { HoldfastBinding } from "./cloudflare-types.ts";
-
-/** Bindings that have had a client outside the default namespace. A Worker may create a store per request. */
-const bindingsWithNamespaces = new WeakSet<HoldfastBinding>();
 
 /**
- * Returns the store members that send a guard to its namespace's object.
+ * The store members that send a guard to its namespace's object.
  *
- * `update` keeps a value in its lock's object, so that checking the lease and writing are atomic. Where a Worker uses
- * namespaces, its guards must therefore say which object they mean. Following the lease instead would move the values
+ * `update` keeps a value in its lock's object, so that checking the lease and writing are atomic. A guard must therefore
+ * know which object it means, and a bare token doesn't say. Following a lease to another namespace would move the values
  * that guards have already stored in the default object.
  */
-export function guardInNamespace(
-  binding: HoldfastBinding,
-): Pick<CommandStore, "lockCommands"> & Pick<GuardStore, "guardCommand"> {
-  return {
-    lockCommands(store, namespace, emit) {
-      // A missing binding is reported by the first call.
-      if (binding && namespace !== DEFAULT_NAMESPACE) bindingsWithNamespaces.add(binding);
-      return lockCommands(store, namespace, emit);
-    },
-    guardCommand: (store, namespace) => async (request, options) => {
-      if (namespace === undefined && bindingsWithNamespaces.has(binding))
-        throw invalid(
-          "this Worker's locks use a namespace, and each namespace's Durable Object has its own values. Pass that " +
-            `namespace to createGuard({ store, namespace }), or "${DEFAULT_NAMESPACE}" for values that a guard ` +
-            "stored without one.",
-        );
-      return createSender(store, namespace ?? "")("guard", [request], options);
-    },
-  };
+export const GUARD_IN_NAMESPACE: Pick<CommandStore, "lockCommands"> & Pick<GuardStore, "guardCommand"> = {
+  lockCommands: (store, namespace, emit) => ({ ...lockCommands(store, namespace, emit), namespace }),
+  guardCommand: (store, namespace) => async (request, options, holder) => {
+    if (namespace === undefined && namespaceOf(holder) !== DEFAULT_NAMESPACE)
+      throw invalid(
+        "each namespace's Durable Object has its own values, so pass your locks' namespace to " +
+          `createGuard({ store, namespace }). Use "${DEFAULT_NAMESPACE}" if they have none, or for values that a ` +
+          "guard stored without one.",
+      );
+    return createSender(store, namespace ?? "")("guard", [request], options);
+  },
+};
+
+/** Accepts a lease, or the argument of a job or `once` call. */
+function namespaceOf(holder: object | undefined): string | undefined {
+  const lease = findOutermostLease((holder as { lease?: Lease } | undefined)?.lease ?? holder);
+  return (lease?.keeper.commands as { namespace?: string } | undefined)?.namespace;
 }
