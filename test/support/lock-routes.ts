@@ -7,6 +7,7 @@ import { clientOf, type Instance, useVirtualService } from "../service/virtual-s
 export interface LockRoute {
   /** Creates a client that behaves like another process. */
   connect(): Locks;
+  readonly isQuorum: boolean;
 }
 
 /** Runs the tests on the memory store, Redis, and a quorum, and on the last two through the lock service. */
@@ -19,12 +20,12 @@ export function onEveryRoute(title: string, defineTests: (route: LockRoute) => v
     "the service": async () => throughService(await startInstance("one database")),
     "a quorum service": async () => throughService(await startInstance("a quorum")),
   };
-  describe.each(Object.entries(ROUTES))(`${title}, on %s`, (_, start) => {
+  describe.each(Object.entries(ROUTES))(`${title}, on %s`, (routeName, start) => {
     let connect: LockRoute["connect"];
     beforeEach(async () => {
       connect = await start();
     });
-    defineTests({ connect: () => connect() });
+    defineTests({ connect: () => connect(), isQuorum: routeName.includes("quorum") });
   });
 }
 

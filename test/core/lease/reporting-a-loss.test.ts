@@ -83,11 +83,12 @@ onEveryRoute("a lease that's lost before its work finishes", ({ connect }) => {
   });
 });
 
-onEveryRoute("a release that's repeated after many later leases", ({ connect }) => {
+onEveryRoute("a release that's repeated after many later leases", ({ connect, isQuorum }) => {
   it.each([
-    ["released", (lease: Lease) => lease.release()],
-    ["lost", () => connect().forceRelease("a")],
-  ])("still answers %s", async (outcome, end) => {
+    // A node can't tell a forgotten release from a vote that it never had.
+    [isQuorum ? "lost" : "released", "a release", (lease: Lease) => lease.release()],
+    ["lost", "a force release", () => connect().forceRelease("a")],
+  ])("answers %s after %s", async (outcome, _, end) => {
     const locks = connect();
     const lease = await locks.acquire("a");
     const json = lease.handOver();
@@ -112,6 +113,13 @@ onEveryEngine("a lease that's lost before its work finishes", (f) => {
       ].map(caught),
     );
     expect(errors.map((error) => (error as LockLostError).result)).toEqual([RESULT, RESULT, RESULT, RESULT]);
+  });
+
+  it("makes lockedResponse reject with a response that has a body", async () => {
+    const response = Response.json(RESULT);
+    const respond = () => outlast().then(() => response);
+    const error = await caught(lockedResponse(f.client().locks, f.name(), SHORT, respond));
+    expect((error as LockLostError).result).toBe(response);
   });
 
   it("makes await using throw for a nested lease", async () => {

@@ -150,8 +150,11 @@ function respondUnderLock(
       stopSignal = combinedSignal?.signal;
       try {
         const responseParts = await partsToCopy(response, response.body, stopSignal ?? lossSignal);
-        if (lossSignal.aborted) responseParts.body.cancel(lossSignal.reason).catch(() => {});
-        lossSignal.throwIfAborted();
+        if (lossSignal.aborted) {
+          responseParts.body.cancel(lossSignal.reason).catch(() => {});
+          // `request` reports the loss.
+          return response;
+        }
         const newBodyRelay = new BodyRelay(responseParts.body, responseParts.head.headers, {
           signal,
           onCancel,
