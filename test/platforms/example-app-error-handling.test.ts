@@ -82,15 +82,9 @@ it("with the Netlify guide's ttlMs and waitMs, a second invocation takes over a 
     createCron({ store }).run(job, () => createOnce({ store })("step", step, { ttlMs }));
 
   const store = memoryStore();
-  const hang = () => new Promise(() => {});
+  const hang = () => new Promise<never>(() => {});
   let isKilled = false;
-  const untilKilled = new Proxy(store, {
-    get(target: RecipeExports, name) {
-      const member = target[name];
-      if (typeof member !== "function") return member;
-      return (...args: unknown[]) => (isKilled ? hang() : member.apply(target, args));
-    },
-  });
+  const untilKilled: typeof store = { ...store, run: (...args) => (isKilled ? hang() : store.run(...args)) };
   invoke(untilKilled, () => {
     isKilled = true;
     return hang();
