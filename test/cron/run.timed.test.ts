@@ -101,28 +101,28 @@ onEveryEngine("cron.run", (f) => {
       expect(work).toHaveBeenCalledTimes(3);
     });
 
-    it("counts a 500 response against attempts, but not a 429 or 503", async () => {
+    it("counts every failed response against attempts", async () => {
       const job = f.name();
       const { cron } = cronClient(f);
-      const options = { job, occurrence: NIGHT, attempts: 2, throwOnFailure: false };
+      const options = { job, occurrence: NIGHT, attempts: 5, throwOnFailure: false };
       const answer = (status: number) => cron.run(options, () => new Response(null, { status }));
       for (const [status, attemptsLeft] of [
-        [429, 2],
-        [503, 2],
-        [500, 1],
-        [429, 1],
+        [429, 4],
+        [503, 3],
+        [500, 2],
+        [404, 1],
       ] as const) {
         expect(await answer(status)).toMatchObject({ outcome: "failed", attemptsLeft });
-        expect(await cron.look(job, NIGHT)).toMatchObject({ state: "failed", attempt: 2 - attemptsLeft });
+        expect(await cron.look(job, NIGHT)).toMatchObject({ state: "failed", attempt: 5 - attemptsLeft });
       }
-      expect(await answer(200)).toMatchObject({ outcome: "ran", attempt: 2 });
+      expect(await answer(200)).toMatchObject({ outcome: "ran", attempt: 5 });
     });
 
     it("stops retrying within one call when attempts is reached, even if every response was a 429", async () => {
       const options = { job: f.name(), occurrence: NIGHT, attempts: 2, backoff: { firstMs: 1 } };
       const busy = vi.fn(() => new Response(null, { status: 429 }));
       const outcome = await cronClient(f).cron.run({ ...options, throwOnFailure: false }, busy);
-      expect([outcome.outcome, busy.mock.calls.length]).toEqual(["failed", 2]);
+      expect([outcome.outcome, busy.mock.calls.length]).toEqual(["gave-up", 2]);
     });
 
     it("makes three attempts per call with backoff, or continues up to attempts if that option is set", async () => {

@@ -35,10 +35,18 @@ inBothRequestModes("the remember option of once()", (connect, f) => {
     },
   );
 
+  it("stores a thrown 404 if it returns true", async () => {
+    const digest = "NEXT_HTTP_ERROR_FALLBACK;404";
+    const [key, fn] = [f.name(), vi.fn(() => Promise.reject(ofNext(digest)))];
+    await expect(connect()(key, fn, { remember: () => true })).rejects.toMatchObject({ digest });
+    await expect(connect()(key, fn)).rejects.toMatchObject({ digest });
+    expect(fn).toHaveBeenCalledOnce();
+  });
+
   it("isn't called for a result that isn't a Response, or for an already stored response", async () => {
     const [key, remember] = [f.name(), vi.fn(() => false)];
     await connect()(f.name(), () => ({ status: 404 }), { remember });
-    await connect()(key, answer(404));
+    await connect()(key, answer(404), { remember: () => true });
     expect((await connect()(key, answer(200), { remember })).result.status).toBe(404);
     expect(remember).not.toHaveBeenCalled();
   });

@@ -25,7 +25,7 @@ inBothRequestModes("once() with a function that returns a Response", (connect, f
     ]);
   });
 
-  it.each([204, 304, 404, 499])("stores a response with status %i and no body", async (status) => {
+  it.each([204, 304, 399])("stores a response with status %i and no body", async (status) => {
     const [, again] = await twice(() => new Response(null, { status }));
     expect([again.result.status, again.result.body]).toEqual([status, null]);
   });

@@ -108,15 +108,13 @@ onEveryEngine("once() results", (f) => {
     };
     const nextError = (digest: string) => Object.assign(new Error(digest), { digest });
 
-    it.each(["NEXT_REDIRECT;push;/orders/1;307;", "NEXT_HTTP_ERROR_FALLBACK;404"])(
-      "the Next.js error %s is treated as success, and a duplicate call rethrows it",
-      async (digest) => {
-        expect(await twice(throwing(nextError(digest)))).toMatchObject([
-          { thrown: { digest } },
-          { thrown: { digest } },
-        ]);
-      },
-    );
+    it("a Next.js redirect is treated as success, and a duplicate call rethrows it", async () => {
+      const digest = "NEXT_REDIRECT;push;/orders/1;307;";
+      expect(await twice(throwing(nextError(digest)))).toMatchObject([
+        { thrown: { digest } },
+        { thrown: { digest } },
+      ]);
+    });
 
     it("a React Router redirect is treated as success, and a duplicate call gets Location but not Set-Cookie", async () => {
       const headers = { location: "/orders/1", "set-cookie": "session=secret" };

@@ -36,9 +36,9 @@ export async function runOrReplay<T>(
     case "succeeded":
       return replayOutcome(oncePlan, startResult);
     case "failed": {
-      const failure = recreateFailure(startResult);
-      if (failure instanceof Error) throw failure;
-      return { outcome: "remembered", result: failure as T };
+      const { error, result } = recreateFailure(startResult);
+      if (result === undefined) throw error;
+      return { outcome: "remembered", result: result as T };
     }
     case "busy":
       return { outcome: "skipped", retryAfterMs: startResult.freeInMs };

@@ -9,7 +9,7 @@ const ERROR_FIELDS = ["name", "message", "code", "status", "statusCode"];
 const MAX_FIELD_LENGTH = 4096;
 
 interface FailureDetails {
-  /** Set if the function returned a rejection or failure response. */
+  /** Set if the function returned its failure, and that value can be stored. */
   readonly response?: StoredResult;
 }
 
@@ -22,9 +22,9 @@ export function serializeError(error: unknown): string | null {
   }
 }
 
-export function serializeResponse(response: Response, { json, types }: StoredResult): string | null {
+export function serializeReturnedFailure(value: unknown, { json, types }: StoredResult): string | null {
   return json === null
-    ? serializeError(response)
+    ? serializeError(value)
     : JSON.stringify({ response: { json, types } } satisfies FailureDetails);
 }
 
@@ -38,10 +38,11 @@ function pickErrorFields(error: unknown): Record<string, string | number> {
   return fields;
 }
 
-export function recreateFailure({ error, details: json }: FailedReply): Error | Response {
+/** `result` is set if the function returned its failure. */
+export function recreateFailure({ error, details: json }: FailedReply): { error: Error; result: unknown } {
   const details = (decodeResult(json) ?? {}) as FailureDetails;
-  if (details.response) return decodeResult(details.response.json, details.response.types) as Response;
+  const result = details.response && decodeResult(details.response.json, details.response.types);
   const [, name = "Error", message = error] = /^(\w+): (.*)$/s.exec(error) ?? [];
   const fields = { name, message, ...pickErrorFields(details) };
-  return Object.assign(new Error(fields.message), fields);
+  return { error: Object.assign(new Error(fields.message), fields), result };
 }

@@ -15,9 +15,10 @@ export interface Closable {
   /**
    * Gracefully shuts down the client before the process exits. Waiting and subsequent calls reject with
    * `invalid-argument`. A running function has until the `until` signal aborts to finish and have its result stored.
-   * After that, its own signal aborts, and it gets half a second to clean up. A value returned after that abort isn't
-   * recorded as a success: the call rejects with `LockLostError`, and the next run has `interrupted` set. A `locks`
-   * client you passed in stays open. Calling `close` again has no further effect.
+   * After that, its own signal aborts, and it gets half a second to clean up. If the function has taken its
+   * signal or lease, a value returned after that abort isn't recorded as a success: the call rejects with
+   * `LockLostError`, and the next run has `interrupted` set. A `locks` client you passed in stays open. Calling `close`
+   * again has no further effect.
    *
    * @throws HoldfastError `unavailable` if one of the client's own locks couldn't be released in time (less than a
    * second after `until`). Its lease then expires.

@@ -54,7 +54,7 @@ export type Outcome<T> = OccurrenceIdentity &
         readonly remembered: boolean;
         readonly attempt: number;
       }
-    | /** The function threw. Only returned with `throwOnFailure: false`. */ {
+    | /** The function threw or returned a failure. Only returned with `throwOnFailure: false`. */ {
         readonly outcome: "failed";
         readonly error: unknown;
         readonly attempt: number;

@@ -5,7 +5,6 @@ import { runTaskCall } from "../../runs/attempt/run-task-call.ts";
 import { createStartRequests, fingerprintMismatchError } from "../../runs/attempt/send-begin-requests.ts";
 import type { Attempt, TaskPlan, TaskRunResult } from "../../runs/attempt/task-plan.ts";
 import type { RunsClientContext } from "../../runs/client-context.ts";
-import { FailedResponse, isUnsuccessfulResponse } from "../../runs/results/classify-response.ts";
 import { findMissedBetween, findMissedForIdRun } from "../status/build-missed-runs-report.ts";
 import type { Missed } from "../status/missed-runs.ts";
 import type { DeliveryOrigin } from "./delivery-origin.ts";
@@ -81,11 +80,8 @@ async function runOccurrence<T>(
   return executeOccurrence(
     context,
     { ...parsedRun.plan, onFirstAttempt: onAttemptStarted },
-    async (attempt) => {
-      const result = await fn({ ...parsedRun.task, scheduledAt, ...attempt });
-      if (isUnsuccessfulResponse(result)) throw new FailedResponse(result);
-      return result;
-    },
+    // Spreading would take the signal and lease on the function's behalf.
+    (attempt) => fn(Object.assign(attempt, parsedRun.task, { scheduledAt })),
   );
 }
 

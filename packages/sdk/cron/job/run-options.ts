@@ -68,9 +68,9 @@ export interface CronRunOptions extends CommonOptions {
   /** Maximum wait for `queue` and `wait`. Range: 0 to 2,147,483,647 ms. Default: `lockAtMostForMs`. */
   readonly waitMs?: number;
   /**
-   * Maximum attempts per occurrence before giving up, across all deliveries and including crashes. A retryable
-   * rejection, such as a returned 429, counts only within its own call. Range: 1 to 1,000. Default: unlimited, since
-   * the scheduler controls redelivery. Each call then makes one attempt, or three with `backoff`.
+   * Maximum attempts per occurrence before giving up, across all deliveries and including crashes. Range: 1 to
+   * 1,000. Default: unlimited, since the scheduler controls redelivery. Each call then makes one attempt, or three with
+   * `backoff`.
    */
   readonly attempts?: number;
   /** Retries failures within this call. Default: one attempt per call, leaving retries to the next delivery. */
@@ -82,8 +82,9 @@ export interface CronRunOptions extends CommonOptions {
    */
   readonly keepForMs?: number;
   /**
-   * Whether to rethrow the function's error after recording it, so the scheduler retries. With `false`, the outcome is
-   * `failed`, or `gave-up` if no attempts remain. Default: true.
+   * Whether to rethrow the function's error after recording it, so the scheduler retries. A failure that the function
+   * returned is thrown too: an `Error` as is, and anything else as the `response` of a `FailedResponse` error. With
+   * `false`, the outcome is `failed`, or `gave-up` if no attempts remain. Default: true.
    */
   readonly throwOnFailure?: boolean;
   /**

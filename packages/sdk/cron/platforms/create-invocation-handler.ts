@@ -78,7 +78,7 @@ interface PlatformOptions {
   readonly ttlMs?: number;
   /**
    * Maximum number of attempts for an occurrence across all deliveries, including crashes. After that, Holdfast gives
-   * up on the occurrence. A rejection, such as a returned 429, counts only within its own delivery. Range: 1 to 1,000.
+   * up on the occurrence. Range: 1 to 1,000.
    * Default: unlimited, with one attempt per delivery, or three if you set `backoff`.
    */
   readonly attempts?: number;

@@ -1,5 +1,6 @@
 import { HoldfastError } from "../../core/index.ts";
-import { FailedResponse, isResponse } from "../../runs/results/classify-response.ts";
+import { isResponse } from "../../runs/results/classify-response.ts";
+import { FailedResponse } from "../../runs/results/detect-failure.ts";
 import type { Outcome } from "../job/delivery-outcome.ts";
 
 const SKIP_MESSAGES = {
@@ -35,8 +36,8 @@ export function answerFor(outcome: Outcome<unknown>): Response {
 
 /** `answerFor` with a custom 409 message, because the way to run a job manually depends on the platform. */
 export function responseForOutcome(outcome: Outcome<unknown>, rerunAdvice: string): Response {
-  if (outcome.outcome === "ran" && isResponse(outcome.result)) return outcome.result;
-  if ("error" in outcome && outcome.error instanceof FailedResponse) return outcome.error.response;
+  const returnedResponse = findReturnedResponse(outcome);
+  if (returnedResponse) return returnedResponse;
   const { job, occurrence } = outcome;
   const why = outcome.outcome === "skipped" ? outcome.why : undefined;
   const body = { job, occurrence, outcome: outcome.outcome, ...(why && { why }) };
@@ -47,6 +48,13 @@ export function responseForOutcome(outcome: Outcome<unknown>, rerunAdvice: strin
     return jsonResponse(409, { ...body, lateMs: outcome.lateMs, detail: rerunAdvice });
   const retryAfterSeconds = Math.ceil((outcome.retryAfterMs ?? DEFAULT_RETRY_AFTER_MS) / 1000) + 1;
   return jsonResponse(503, body, { "retry-after": String(retryAfterSeconds) });
+}
+
+/** Returns the `Response` that this delivery's function returned, whether it succeeded or failed. */
+export function findReturnedResponse(outcome: Outcome<unknown>): Response | undefined {
+  const failure = "error" in outcome && outcome.error instanceof FailedResponse && outcome.error.response;
+  const returnValue = outcome.outcome === "ran" ? outcome.result : failure;
+  return isResponse(returnValue) ? returnValue : undefined;
 }
 
 export function jsonResponse(status: number, body: object, headers: Record<string, string> = {}): Response {

@@ -1,5 +1,6 @@
 import type { Lease } from "../../core/index.ts";
 import type { BeginAsk, BeginReply } from "../commands/task-commands.ts";
+import type { ShouldStoreResponse } from "../results/classify-response.ts";
 import type { StoredResult } from "../results/serialize-result.ts";
 import type { RequestBudget } from "./allocate-max-requests.ts";
 
@@ -28,6 +29,8 @@ export interface TaskPlan {
   readonly backoff: Required<Backoff> | undefined;
   readonly maxResultLength: number;
   readonly budget: RequestBudget;
+  /** Decides which error responses count as successes. */
+  readonly remember?: ShouldStoreResponse | undefined;
   /**
    * Aborts the call if its function hasn't started yet. Inside `runTaskCall`, closing the client also aborts this
    * signal.
@@ -51,7 +54,8 @@ export interface Attempt {
   readonly lease: Lease;
   /**
    * Aborts when the lease is lost (after `lockAtMostForMs` at the latest), at the `close()` deadline, or when the
-   * caller's signal aborts.
+   * caller's signal aborts. If your function finds it aborted and returns nothing, the run counts as interrupted. If
+   * it returns a value, it succeeded, except at the `close()` deadline.
    */
   readonly signal: AbortSignal;
   /** When this attempt started, according to the local clock. */

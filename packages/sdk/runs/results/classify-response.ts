@@ -1,5 +1,4 @@
-// Infers an operation's outcome from its response. `idempotent`, `once`, and jobs all follow this rule. See the table
-// in docs/guides/responses.md.
+// Helpers for reading a response's status. `detect-failure.ts` has the rule for `once` and jobs.
 
 /** `refused`: nothing was done. `failed`: an unknown amount of work was done. */
 export type ResponseOutcome = "done" | "refused" | "failed";
@@ -63,29 +62,4 @@ export function isCorrectableStatus(status: number): boolean {
 /** Also recognizes native responses when a server has replaced the global `Response` class. */
 export function isResponse(value: unknown): value is Response {
   return value instanceof Response || Object.prototype.toString.call(value) === "[object Response]";
-}
-
-export function isUnsuccessfulResponse(value: unknown): value is Response {
-  return isResponse(value) && classifyResponse(value) !== "done";
-}
-
-/** Thrown when a function responds with a rejection or failure, so the attempt is recorded as failed. */
-export class UnsuccessfulWork extends Error {
-  readonly isRefusal: boolean;
-
-  constructor(message: string, responseHead: Parameters<typeof classifyResponse>[0]) {
-    super(message);
-    this.isRefusal = classifyResponse(responseHead) === "refused";
-  }
-}
-
-/** Wraps a returned response so it can be thrown. The caller still receives the response. */
-export class FailedResponse extends UnsuccessfulWork {
-  override readonly name = "FailedResponse";
-  readonly response: Response;
-
-  constructor(response: Response) {
-    super(`the function returned a response with status ${response.status}.`, response);
-    this.response = response;
-  }
 }

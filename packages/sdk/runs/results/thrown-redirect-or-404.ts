@@ -1,5 +1,5 @@
-// Web frameworks implement `redirect()` and `notFound()` by throwing. The function's work is done, so it must not run
-// again. Thrown values are recognized by shape because this module doesn't import any framework.
+// Web frameworks implement `redirect()` and `notFound()` by throwing. Thrown values are recognized by shape because
+// this module doesn't import any framework.
 
 /** A redirect or 404 thrown by a function. */
 export interface ThrownAnswer {

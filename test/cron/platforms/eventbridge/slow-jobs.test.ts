@@ -134,3 +134,18 @@ it.each<[number, string, CronHandlerOptions, object]>([
     expect(await finish(Promise.all([first, second]))).toEqual(["ok", ["error", minutes]]);
   },
 );
+
+it.each<[string, Parameters<typeof wrap>[0]]>([
+  [
+    "stops early for its signal",
+    (_, { run }) => once(run.signal, "abort").then(() => void run.signal.aborted),
+  ],
+  ["returns an error", async () => new Error("down")],
+  ["returns { data: null, error }", async () => ({ data: null, error: { message: "down" } })],
+  ["returns a 404 with fields of its own", async () => ({ statusCode: 404, message: "no report" })],
+])("withEventBridge fails the invocation and runs the retry if the handler %s", async (_, firstWork) => {
+  const work = vi.fn<typeof firstWork>(async () => {}).mockImplementationOnce(firstWork);
+  const handler = wrap(work);
+  const deliver = () => finish(invoke(handler, eventAt(0)));
+  expect([await deliver(), await deliver(), work.mock.calls.length]).toEqual(["error", "ok", 2]);
+});

@@ -201,6 +201,6 @@ onEveryEngine("wrapping an existing cron route", (f) => {
     const response = new Response("later", { status: 503 });
     await expect(cron.run(run, () => response)).rejects.toMatchObject({ response });
     expect(answerFor(await cron.run({ ...run, throwOnFailure: false }, () => response))).toBe(response);
-    expect(await cron.run(run, () => new Response())).toMatchObject({ outcome: "ran", attempt: 1 });
+    expect(await cron.run(run, () => new Response())).toMatchObject({ outcome: "ran", attempt: 3 });
   });
 });

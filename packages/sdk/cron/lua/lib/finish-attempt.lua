@@ -16,7 +16,6 @@ function Finish.decode_args(...)
     -- "succeeded", "failed", "abandoned" or "withdrawn".
     state = words[3],
     result = words[4],
-    -- 0 with "failed" means the work was rejected and nothing was done.
     result_stored = tonumber(words[5]),
     error = words[6],
     keep_ms = tonumber(words[7]),
@@ -46,19 +45,11 @@ function Finish.withdraw(attempt, task, job, ttl_ms)
   Task.record_withdrawal(task, attempt, ttl_ms)
 end
 
--- A rejection (such as a returned 429) doesn't count as an attempt. Any other outcome does, even if its
--- start request never arrived.
-local function counted_attempts(args, task)
-  local is_rejection = args.state == 'failed' and args.result_stored == 0
-  if not is_rejection then return math.max(task.attempts, 1) end
-  if Task.is_same_attempt(args, task) then return task.attempts - 1 end
-  return task.attempts
-end
-
 local function record_in_task(args, task)
   Task.record_outcome(task, {
     state = args.state,
-    attempts = counted_attempts(args, task),
+    -- The attempt counts even if its start request never arrived.
+    attempts = math.max(task.attempts, 1),
     fence = args.fence,
     round = args.round,
     ended_at = Clock.now(),

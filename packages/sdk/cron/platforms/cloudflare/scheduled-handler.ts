@@ -84,7 +84,7 @@ export function cloudflareCron<
  *
  * You can pass an existing `scheduled` handler, because the first argument is both the run and the controller. Work
  * passed to `ctx.waitUntil` is part of the run. The run fails if any of that work rejects, or if the function returns a
- * `Response` with a 5xx status or a rejection status such as 429.
+ * failure, such as an `Error` or a `Response` with a status of 400 or higher.
  *
  * `run.signal` aborts 5 seconds before Cloudflare's 15-minute limit. `ttlMs` defaults to 1.5 times the interval until
  * the trigger next fires, up to 5 minutes. A short run uses 2 or 3 subrequests. A 15-minute run uses about 10, or 30 if

@@ -1,6 +1,5 @@
 import { onAbort } from "../../../core/abort-signals.ts";
 import { invalid } from "../../../core/errors.ts";
-import { classifyResponse, UnsuccessfulWork } from "../../../runs/results/classify-response.ts";
 import type { WithRun } from "../attach-run-property.ts";
 
 /** Accepts the `Handler` type of `@types/aws-lambda`. */
@@ -15,7 +14,7 @@ export type LambdaHandler<Event, Context, Result> = (
  * A handler that returns something other than a promise doesn't count as finished, because its work may still be
  * running.
  *
- * @throws The handler's error, or an error for a `statusCode` that means the work isn't done.
+ * @throws The handler's error, or an error for a `statusCode` of 400 or higher, whatever other fields it comes with.
  */
 export async function callHandler<Event, Context, Result>(
   handler: LambdaHandler<Event, Context, Result>,
@@ -30,8 +29,8 @@ export async function callHandler<Event, Context, Result>(
     else onAbort(context.run.signal, () => reject(handlerUnfinishedError()));
   });
   const { statusCode: status } = Object(result) as { readonly statusCode?: unknown };
-  if (typeof status === "number" && classifyResponse({ status }) !== "done")
-    throw new UnsuccessfulWork(`the handler returned statusCode ${status}.`, { status });
+  if (typeof status === "number" && status >= 400)
+    throw new Error(`the handler returned statusCode ${status}.`);
   return result;
 }
 

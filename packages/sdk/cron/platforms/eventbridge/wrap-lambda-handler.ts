@@ -1,7 +1,8 @@
 import { raceTimeout, systemClock } from "../../../core/clock.ts";
 import { HoldfastError, invalid } from "../../../core/errors.ts";
 import { checkObject } from "../../../core/validate-arguments.ts";
-import { isUnsuccessfulResponse } from "../../../runs/results/classify-response.ts";
+import { hasStoppedEarly } from "../../../runs/attempt/watch-for-early-stop.ts";
+import { findFailure } from "../../../runs/results/detect-failure.ts";
 import type { Outcome } from "../../job/delivery-outcome.ts";
 import { attachRunProperty } from "../attach-run-property.ts";
 import { type CronHandlerOptions, createInvocationHandler } from "../create-invocation-handler.ts";
@@ -36,8 +37,8 @@ export interface LambdaContext {
  * The handler must return a promise or call its callback, so declare a synchronous handler `async`. Otherwise, there's
  * no way to tell whether its work has finished, and the invocation fails just before the timeout.
  *
- * The invocation fails, so that Lambda retries it, if the handler throws or returns a `statusCode` that is a 5xx or a
- * temporary rejection such as 429. It also fails if the database is unavailable, or if another run holds the lock for
+ * The invocation fails, so that Lambda retries it, if the handler throws, stops early for its signal, or returns a
+ * failure, such as a `statusCode` of 400 or higher. It also fails if the database is unavailable, or if another run holds the lock for
  * more than half of the remaining time or until `schedule` next fires. With `overlap: "skip"`, an invocation that finds
  * another occurrence running returns `undefined` instead.
  *
@@ -118,7 +119,7 @@ export function withEventBridge<
           const result = await callHandler(handler, event, attachRunProperty(context, run));
           // Resolve before the success is recorded, because recording may take longer than Lambda has left. The
           // `finally` block waits for it while there's time.
-          if (!isUnsuccessfulResponse(result)) resolve(result);
+          if (!findFailure(result) && !hasStoppedEarly(result, run.signal)) resolve(result);
           return result;
         }).then((outcome) => checkOutcome(outcome, options));
         backgroundWork.push(

@@ -4,7 +4,8 @@ import type { Store } from "../../../core/store/store.ts";
 import { checkObject } from "../../../core/validate-arguments.ts";
 import { MINUTE_MS } from "../../../runs/limits-and-validation.ts";
 import type { NotInferred } from "../../../runs/no-infer.ts";
-import { FailedResponse, isResponse } from "../../../runs/results/classify-response.ts";
+import { isResponse } from "../../../runs/results/classify-response.ts";
+import { FailedResponse } from "../../../runs/results/detect-failure.ts";
 import { asRedirectOr404 } from "../../../runs/results/thrown-redirect-or-404.ts";
 import { attachRunProperty, type WithRun } from "../attach-run-property.ts";
 import { type CronHandlerOptions, createInvocationHandler } from "../create-invocation-handler.ts";
@@ -41,7 +42,7 @@ export interface QStashOptions extends Omit<CronHandlerOptions, "backoff"> {
   readonly env?: object;
   /**
    * The maximum number of attempts for a message across all deliveries, including crashes. Each delivery makes one
-   * attempt. A temporary rejection, such as a returned 429, doesn't count. 1 to 1,000. Default: no limit.
+   * attempt. 1 to 1,000. Default: no limit.
    */
   readonly attempts?: number;
 }
@@ -65,8 +66,8 @@ interface QStashRouteOptions<Args extends unknown[]> extends Omit<QStashOptions,
  * their regional variants, or has `CRON_SECRET` as its bearer token. A request without a message ID is a manual run,
  * which shares the job's lock unless `overlap` is `"allow"`.
  *
- * The run fails if the handler throws or returns a non-2xx response, and QStash's retry then runs it again. The
- * handler's response or error reaches the framework unchanged. For duplicates, and if the handler doesn't return a
+ * The run fails if the handler throws, or returns a non-2xx response or another failure such as an `Error`. QStash's
+ * retry then runs it again. The handler's response or error reaches the framework unchanged. For duplicates, and if the handler doesn't return a
  * `Response`, the route responds like {@link answerFor}. A message waits up to a minute for another run, and then gets
  * a 503 whose `Retry-After` grows with each retry.
  *
@@ -190,8 +191,8 @@ function pickHandlerResult(returnValue: unknown, incomingRequest: IncomingReques
 }
 
 /**
- * Fails the run on any non-2xx response, because QStash retries those responses. That includes a 404 or a redirect,
- * whether returned or thrown, even though those count as finished work outside `withQStash`. If one were recorded as a
+ * Fails the run on any non-2xx response, because QStash retries those responses. That includes a redirect,
+ * whether returned or thrown, even though it counts as finished work outside `withQStash`. If one were recorded as a
  * success, QStash's retry would get a 200 and the message would never reach the dead-letter queue.
  */
 async function requireSuccess(handlerPromise: Promise<unknown>): Promise<unknown> {
@@ -199,6 +200,7 @@ async function requireSuccess(handlerPromise: Promise<unknown>): Promise<unknown
     const status = asRedirectOr404(error)?.stored.status;
     throw status ? new Error(`the handler threw a response with status ${status}.`) : error;
   });
-  if (isResponse(result) && !result.ok) throw new FailedResponse(result);
+  if (isResponse(result) && !result.ok)
+    throw new FailedResponse(result, `a response with status ${result.status}`);
   return result;
 }

@@ -11,7 +11,8 @@ export async function awaitResponseEnd(
   { job, occurrence, signal }: ScheduledRun,
 ): Promise<void> {
   const abortPromise = new Promise<void>((resolve) => {
-    if (signal.aborted) resolve();
+    // Reading `aborted` would count as the handler seeing the abort.
+    if (signal.reason !== undefined) resolve();
     else signal.addEventListener("abort", () => resolve());
   });
   // `responseEnded` comes first in the race below, so there's no warning if the response has already ended.

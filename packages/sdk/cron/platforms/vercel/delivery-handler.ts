@@ -1,20 +1,19 @@
 import { createBackgroundRunner } from "../../../core/background-work.ts";
 import { processEnv, readVariable } from "../../../core/platform-and-env.ts";
 import { MINUTE_MS } from "../../../runs/limits-and-validation.ts";
-import {
-  classifyResponse,
-  FailedResponse,
-  isResponse,
-  mayBeTimeout,
-  UnsuccessfulWork,
-} from "../../../runs/results/classify-response.ts";
+import { isResponse } from "../../../runs/results/classify-response.ts";
+import { findFailure } from "../../../runs/results/detect-failure.ts";
 import {
   type CronHandlerOptions,
   createInvocationHandler,
   type ScheduledRun,
 } from "../create-invocation-handler.ts";
 import { findJobName, type JobName, missingNameResponse } from "../job-name.ts";
-import { holdfastErrorResponse, responseForOutcome } from "../outcome-to-http-response.ts";
+import {
+  findReturnedResponse,
+  holdfastErrorResponse,
+  responseForOutcome,
+} from "../outcome-to-http-response.ts";
 import { findVercelTimeLimit } from "../vercel-deadline.ts";
 import { hasValidSecret, readSecrets } from "../verify-cron-secret.ts";
 import { rejectUnauthorized } from "./reject-unauthorized.ts";
@@ -98,7 +97,7 @@ export function createDeliveryHandler<Args extends unknown[]>(
       runAttempt(adapter, () => callback(scheduledRun), retryController),
     );
     // Log the error, because the response doesn't include it.
-    if ("error" in outcome && !(outcome.error instanceof FailedResponse))
+    if ("error" in outcome && !findReturnedResponse(outcome))
       console.error(`holdfast: ${outcome.job} ${outcome.occurrence} failed:`, outcome.error);
     return responseForOutcome(outcome, RERUN_HINT);
   }
@@ -125,26 +124,18 @@ async function runAttempt(
   callback: () => unknown,
   retryController: AbortController,
 ): Promise<unknown> {
-  const getResponseHead = () => ({ status: adapter.status() ?? 200 });
-  const hasFailed = () => classifyResponse(getResponseHead()) !== "done";
+  const hasFailed = () => (adapter.status() ?? 200) >= 400;
+  let result: unknown;
   try {
-    const result = await callback();
-    if (hasFailed()) throw errorForStatus(getResponseHead());
-    if (isResponse(result) && AUTH_FAILURE_STATUSES.includes(result.status)) throw new FailedResponse(result);
+    result = await callback();
+    const failure = findFailure(result);
+    if (failure) throw failure;
+    if (hasFailed()) throw new Error(`the handler responded with status ${adapter.status()}.`);
     return result;
   } catch (error) {
+    const isCallerRejected = isResponse(result) && AUTH_FAILURE_STATUSES.includes(result.status);
     // Another attempt would be rejected too, or would find the response already used.
-    if (error instanceof FailedResponse || hasFailed() || adapter.hasResponded())
-      retryController.abort(error);
+    if (isCallerRejected || hasFailed() || adapter.hasResponded()) retryController.abort(error);
     throw error;
   }
-}
-
-/**
- * A status that may come from a timeout instead of the handler gets a plain `Error`, so it isn't treated as the
- * handler's rejection.
- */
-function errorForStatus(responseHead: { status: number }): Error {
-  const message = `the handler responded with status ${responseHead.status}.`;
-  return mayBeTimeout(responseHead.status) ? new Error(message) : new UnsuccessfulWork(message, responseHead);
 }

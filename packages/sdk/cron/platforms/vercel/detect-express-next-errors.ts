@@ -52,8 +52,6 @@ export function trackNextCallback<Args extends unknown[]>(
     errorForwarded,
     checkResult(result) {
       if (forwardedError !== undefined) throw forwardedError;
-      // h3, and so Nuxt, treats a returned error like a thrown one.
-      if (result instanceof Error) throw result;
       return result;
     },
   };

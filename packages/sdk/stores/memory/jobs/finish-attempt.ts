@@ -28,13 +28,7 @@ export function finish(context: CommandContext, request: FinishAsk): FinishReply
     return { state: "recorded", now };
   }
   const outcome = { ...request, state: request.state };
-  if (outcomeClassification === "new") {
-    const previousAttemptCount = task.attempts - Number(compareAttempts(request, task.latest) === 0);
-    recordOutcome(context, task, outcome, now);
-    // A rejection (a failure with `remembered` set to false) doesn't count as an attempt.
-    if ("job" in request.task && request.state === "failed" && !request.remembered)
-      task.attempts = previousAttemptCount;
-  }
+  if (outcomeClassification === "new") recordOutcome(context, task, outcome, now);
   const endedAt = task.endedAt ?? now;
   const endedRun = { ...outcome, endedAt, countsFor: task.countsFor ?? endedAt };
   if (outcomeClassification === "new" || isOutcomeMissingFromJob(context, endedRun))

@@ -1,0 +1,27 @@
+// A function that stops for its signal often returns as if it had finished. Whether it saw the abort tells the two
+// apart. Listeners and reads of `reason` don't count, because a `fetch` that finished long ago still has both.
+
+const seenAborts = /* @__PURE__ */ new WeakSet<AbortSignal>();
+
+/** Whether a function saw that its run's signal had aborted, and then returned nothing. */
+export function hasStoppedEarly(result: unknown, runSignal: AbortSignal): boolean {
+  return result === undefined && seenAborts.has(runSignal);
+}
+
+/** Notes when a check of either signal finds it aborted. Both must come from `guardSignal`. */
+export function watchForEarlyStop(runSignal: AbortSignal, leaseSignal: AbortSignal): void {
+  for (const signal of [runSignal, leaseSignal]) {
+    const { get: readAborted } = Object.getOwnPropertyDescriptor(signal, "aborted") ?? {};
+    // An old Worker keeps `aborted` in a plain property, which can't be watched.
+    if (!readAborted) continue;
+    const get = (): boolean => {
+      const isAborted: boolean = readAborted();
+      if (isAborted) seenAborts.add(runSignal);
+      return isAborted;
+    };
+    Object.defineProperty(signal, "aborted", { get });
+    signal.throwIfAborted = () => {
+      if (get()) throw signal.reason;
+    };
+  }
+}

@@ -1,0 +1,95 @@
+import { isResponse, type ShouldStoreResponse, shouldReleaseKey } from "./classify-response.ts";
+import { asRedirectOr404, type ThrownRedirectOr404 } from "./thrown-redirect-or-404.ts";
+
+// Decides whether a `once` function or a job succeeded. See docs/guides/responses.md.
+//
+// A plain object counts as a failure only if it has no fields of its own, because a row or a report can also have a
+// `statusCode` or an `error`.
+
+const LAMBDA_RESPONSE_FIELDS = [
+  "statusCode",
+  "statusDescription",
+  "headers",
+  "multiValueHeaders",
+  "cookies",
+  "body",
+  "isBase64Encoded",
+];
+/** The fields that Supabase's and Resend's clients return. */
+const CLIENT_RESPONSE_FIELDS = [
+  "data",
+  "error",
+  "count",
+  "status",
+  "statusText",
+  "success",
+  "headers",
+  "response",
+];
+
+/** A failure that a function reported by returning it. */
+export class FailedResponse extends Error {
+  override readonly name = "FailedResponse";
+  readonly #response: unknown;
+
+  constructor(response: unknown, description: string, options?: ErrorOptions) {
+    super(`the function returned ${description}.`, options);
+    this.#response = response;
+  }
+
+  /** What the function returned. It's a getter so that logs don't show its body. */
+  get response(): unknown {
+    return this.#response;
+  }
+}
+
+/**
+ * Returns the error to record if a function's return value means that it failed. Never throws.
+ *
+ * @param remember - Decides which error responses count as successes. Default: none do.
+ */
+export function findFailure(value: unknown, remember?: ShouldStoreResponse): Error | undefined {
+  try {
+    if (isError(value)) return value;
+    if (!isResponse(value)) return findFailureInFields(Object(value));
+    if (!hasFailedStatus(value, remember)) return undefined;
+    return new FailedResponse(value, `a response with status ${value.status}`);
+  } catch {
+    // A getter threw, so the value is none of the known failures.
+    return undefined;
+  }
+}
+
+/** Returns what a function threw if it's a success, as a framework's redirect is. */
+export function findThrownSuccess(
+  thrownValue: unknown,
+  remember?: ShouldStoreResponse,
+): ThrownRedirectOr404 | undefined {
+  const thrown = asRedirectOr404(thrownValue);
+  if (!thrown) return undefined;
+  const head = isResponse(thrownValue)
+    ? thrownValue
+    : { status: thrown.stored.status, headers: new Headers() };
+  return hasFailedStatus(head, remember) ? undefined : thrown;
+}
+
+function hasFailedStatus(
+  head: Pick<Response, "status" | "headers">,
+  remember: ShouldStoreResponse | undefined,
+): boolean {
+  return remember ? shouldReleaseKey(head, { remember }) : head.status >= 400;
+}
+
+/** Also recognizes errors from another realm, such as Node's own errors under Jest. */
+function isError(value: unknown): value is Error {
+  return value instanceof Error || Object.prototype.toString.call(value) === "[object Error]";
+}
+
+function findFailureInFields(value: Record<string, unknown>): FailedResponse | undefined {
+  const hasOnly = (fields: readonly string[]) => Object.keys(value).every((key) => fields.includes(key));
+  if (typeof value.statusCode === "number" && value.statusCode >= 400 && hasOnly(LAMBDA_RESPONSE_FIELDS))
+    return new FailedResponse(value, `statusCode ${value.statusCode}`);
+  if (value.data === null && value.error && hasOnly(CLIENT_RESPONSE_FIELDS))
+    return new FailedResponse(value, "{ data: null, error }", { cause: value.error });
+  return undefined;
+}

@@ -1,0 +1,97 @@
+import { inspect } from "node:util";
+import { runInNewContext } from "node:vm";
+import { expect, it, vi } from "vitest";
+import { answerFor } from "../../packages/sdk/cron/platforms/index.ts";
+import { cronClient } from "../cron/client-helpers.ts";
+import { onEveryEngine } from "../support/fixture.ts";
+import { delayed, inBothRequestModes } from "./request-mode-helpers.ts";
+
+const SUPABASE_FAILURE = {
+  data: null,
+  error: { message: "timeout" },
+  count: null,
+  status: 500,
+  statusText: "",
+};
+
+const FAILURES = Object.entries<unknown>({
+  "an Error": new Error("down"),
+  "an Error from another realm": runInNewContext("new Error('down')"),
+  "a 400 Response": new Response(null, { status: 400 }),
+  "a 404 Response": new Response(null, { status: 404 }),
+  "a Lambda response": { statusCode: 400, headers: {}, body: "bad" },
+  "Supabase's error": SUPABASE_FAILURE,
+  "Resend's error": { data: null, error: { name: "validation_error" }, headers: null },
+});
+
+const SUCCESSES = Object.entries<unknown>({
+  "a Lambda redirect": { statusCode: 399, body: "" },
+  "an uptime report": { url: "https://example.com", statusCode: 503 },
+  "a row with data and error columns": { id: 7, data: null, error: "timeout" },
+  "an empty success": { data: null, error: null, status: 201 },
+  "a partial success": { data: { id: 1 }, error: { message: "no receipt" } },
+  "a stored response": { status: 500, headers: [], text: "" },
+  "an object whose getter throws": Object.defineProperty({}, "statusCode", { get: () => JSON.parse("") }),
+  null: null,
+  false: false,
+});
+
+inBothRequestModes("what a once() function returns", (connect, f) => {
+  it.each(FAILURES)("gives the caller %s, and runs again", async (_, failure) => {
+    const [once, key] = [connect(), f.name()];
+    const keepForMs = vi.fn(() => 60_000);
+    expect((await once(key, () => failure, { keepForMs })).result).toBe(failure);
+    expect(keepForMs).not.toHaveBeenCalled();
+    expect(await once.peek(key)).toMatchObject({ state: "failed" });
+    expect(await once(key, (run) => [run.attempt, run.interrupted])).toMatchObject({ result: [2, false] });
+  });
+
+  it.each(SUCCESSES)("doesn't run again after %s", async (_, result) => {
+    const [once, key] = [connect(), f.name()];
+    await once(key, () => result);
+    expect((await once(key, vi.fn())).outcome).toBe("remembered");
+  });
+
+  it("runs again after a thrown 404", async () => {
+    const [once, key] = [connect(), f.name()];
+    const notFound = Object.assign(new Error(), { digest: "NEXT_HTTP_ERROR_FALLBACK;404" });
+    await expect(once(key, () => Promise.reject(notFound))).rejects.toBe(notFound);
+    expect((await once(key, vi.fn())).outcome).toBe("ran");
+  });
+
+  it("gives waiting calls a copy of a returned failure with shareFailure", async () => {
+    const [key, fn] = [f.name(), vi.fn(delayed(() => SUPABASE_FAILURE))];
+    const outcomes = await Promise.all([1, 2].map(() => connect()(key, fn, { shareFailure: true })));
+    expect(outcomes.map(({ result }) => result)).toEqual([SUPABASE_FAILURE, SUPABASE_FAILURE]);
+    expect(fn).toHaveBeenCalledOnce();
+    expect(await connect().peek(key)).toEqual({ state: "failed", error: expect.any(Error) });
+  });
+});
+
+onEveryEngine("what a job returns", (f) => {
+  it.each(FAILURES)("fails the run and counts the attempt after %s", async (_, failure) => {
+    const [{ cron }, job] = [cronClient(f), { job: f.name(), occurrence: "a", attempts: 2 }];
+    const error = await cron.run(job, () => failure).catch((thrown) => thrown);
+    expect(error.name === "FailedResponse" ? error.response : error).toBe(failure);
+    expect(await cron.run(job, vi.fn())).toMatchObject({ outcome: "ran", attempt: 2 });
+  });
+
+  it.each(SUCCESSES)("skips the next delivery after %s", async (_, result) => {
+    const [{ cron }, job] = [cronClient(f), { job: f.name(), occurrence: "a" }];
+    await cron.run(job, () => result);
+    expect(await cron.run(job, vi.fn())).toMatchObject({ why: "succeeded" });
+  });
+
+  it("answers 500 for a failed Lambda response, and keeps its body out of logs", async () => {
+    const job = { job: f.name(), occurrence: "a", throwOnFailure: false };
+    const outcome = await cronClient(f).cron.run(job, () => ({ statusCode: 404, body: "secret" }));
+    expect(answerFor(outcome).status).toBe(500);
+    expect(inspect(outcome, { depth: 5 })).not.toContain("secret");
+  });
+
+  it("throws from once() if a job inside it returned a failure", async () => {
+    const { cron, once } = cronClient(f);
+    const runJob = () => cron.run({ job: f.name(), occurrence: "a" }, () => SUPABASE_FAILURE);
+    await expect(once(f.name(), runJob)).rejects.toMatchObject({ name: "FailedResponse" });
+  });
+});
