@@ -41,16 +41,6 @@ it.each<[string, unknown, unknown, RegExp]>([
   expect(fetch).not.toHaveBeenCalled();
 });
 
-it("isFirst warns once if a key contains 'undefined', without logging the key", async () => {
-  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  const options = { forMs, store: memoryStore() };
-  expect(await isFirst("annulled", options)).toBe(true);
-  expect(await isFirst(`secret:${undefined}`, options)).toBe(true);
-  expect(await isFirst(`secret:${undefined}`, options)).toBe(false);
-  expect(warn.mock.calls).toEqual([[expect.stringContaining('an isFirst key contains "undefined"')]]);
-  expect(warn.mock.calls.join()).not.toContain("secret");
-});
-
 it("isFirst sends each request through a memory store wrapper and stays correct if the wrapper duplicates it", async () => {
   const inner = memoryStore();
   const run = vi.fn<Store["run"]>((...request) => inner.run(...request).then(() => inner.run(...request)));

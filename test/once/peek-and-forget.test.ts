@@ -1,4 +1,4 @@
-import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { describe, expect, it } from "vitest";
 import { createLocks } from "../../packages/sdk/core/index.ts";
 import { storeCommands } from "../../packages/sdk/cron/commands/store-commands.ts";
 import { createOnce, createOnceOver } from "../../packages/sdk/once/index.ts";
@@ -83,19 +83,4 @@ describe("once.forget with onlyIf", () => {
     await expect(once.forget("token", { onlyIf })).rejects.toMatchObject({ code: "invalid-argument" });
     expect(await once.peek("token")).toMatchObject({ state: "remembered" });
   });
-});
-
-it('once() warns if a key has a "null" or "undefined" segment, without logging the rest of the key', async () => {
-  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  onTestFinished(() => warn.mockRestore());
-  const once = createOnce({ store: memoryStore() });
-  for (const key of ["annulled:7", "order:nullable", "finaNaNce", "mail:john.null@example.com"])
-    await once(key, () => 1);
-  expect(warn).not.toHaveBeenCalled();
-  for (const key of ["secret:null", "other:null", "secret/undefined/1"]) await once(key, () => 1);
-  expect(warn.mock.calls).toEqual([
-    [expect.stringContaining('"null"')],
-    [expect.stringContaining('"undefined"')],
-  ]);
-  expect(String(warn.mock.calls)).not.toContain("secret");
 });

@@ -7,8 +7,8 @@ import { chooseNamespace } from "../core/store/namespace.ts";
 import { defaultClock } from "../core/store/shared-clock.ts";
 import { checkKeepsValues } from "../core/store/wrong-redis-client-error.ts";
 import { checkKnown, checkMs, checkSignal } from "../core/validate-arguments.ts";
-import { warnOnce } from "../core/warn-once.ts";
-import { findMissingValues } from "../once/detect-undefined-in-keys.ts";
+import { checkPreviewNamespace } from "../once/check-preview-namespace.ts";
+import { rejectMissingValue } from "../once/detect-undefined-in-keys.ts";
 import { checkText, TASK_LIMITS } from "../runs/limits-and-validation.ts";
 import { firstCommand } from "./commands/is-first-command.ts";
 import { reuseDefaultStore } from "./default-store.ts";
@@ -45,8 +45,9 @@ const RETRY_SPREAD = { tries: 8, overMs: 4500 };
  * Sends one request. If the reply is lost, the request is retried and the first call still gets `true`. The key is
  * independent of any lock or `once` key with the same name.
  *
- * @param key - 1 to 400 UTF-16 code units.
- * @throws HoldfastError `invalid-argument` before any request is sent, including if the store is a quorum;
+ * @param key - 1 to 400 UTF-16 code units. A key built from a missing value, such as `order:undefined`, is rejected.
+ * @throws HoldfastError `invalid-argument` before any request is sent, including if the store is a quorum, or on a
+ * Vercel preview with no namespace;
  * `unavailable` if the store doesn't respond within 5 seconds; `refused` if it rejects the request, such as when its
  * quota is exceeded; `unauthorized` for invalid credentials. After `unavailable`, the call may have claimed the key.
  * @example
@@ -55,7 +56,7 @@ const RETRY_SPREAD = { tries: 8, overMs: 4500 };
  * ```
  */
 export async function isFirst(key: string, options: IsFirstOptions): Promise<boolean> {
-  checkKey(key);
+  rejectMissingValue("key", checkText("key", key, TASK_LIMITS.keyLength));
   if (options === undefined || typeof options === "number")
     throw invalid("isFirst needs the forMs option: isFirst(key, { forMs: 600_000 }).");
   const chosenStore = chooseStore("isFirst", options);
@@ -63,6 +64,7 @@ export async function isFirst(key: string, options: IsFirstOptions): Promise<boo
   checkKeepsValues("isFirst", chosenStore);
   const forMs = checkMs("forMs", options.forMs, MIN_TTL_MS, TASK_LIMITS.keepForMs.max);
   const signal = checkSignal(options.signal);
+  checkPreviewNamespace(options);
   const store = options.store
     ? withNamespaceCheck("isFirst", options.store, options.namespace)
     : reuseDefaultStore(chosenStore, options.env);
@@ -72,14 +74,4 @@ export async function isFirst(key: string, options: IsFirstOptions): Promise<boo
   const request = { key, callId: randomToken(defaultClock(store)), forMs };
   // This call never waits for another caller, so it uses `tryAcquire`'s deadline.
   return await firstCommand(store, namespace)(request, { signal, patienceMs: 0, spread: RETRY_SPREAD });
-}
-
-/** Only warns, like `once`, because a key such as `page:null` may be intentional. */
-function checkKey(key: unknown): void {
-  const [missingValue] = findMissingValues(checkText("key", key, TASK_LIMITS.keyLength));
-  if (missingValue !== undefined)
-    warnOnce(
-      `an isFirst key contains "${missingValue}". If that came from a missing header or field, unrelated calls share ` +
-        "that key, and only one of them gets true. Check the value before calling isFirst.",
-    );
 }

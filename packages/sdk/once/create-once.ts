@@ -10,6 +10,7 @@ import {
   type TaskContext,
 } from "../runs/client-context.ts";
 import type { Closable } from "../runs/graceful-shutdown.ts";
+import { checkPreviewNamespace } from "./check-preview-namespace.ts";
 import { createKeyCommands } from "./commands/key-record-commands.ts";
 import { onceCommands } from "./commands/piggyback-on-lock-requests.ts";
 import { createSeparateStart, SEPARATE_REQUESTS_PER_TRY } from "./lock-and-start-separately.ts";
@@ -43,10 +44,11 @@ export interface Once extends OnceCall {
    */
   peek<T = unknown>(key: string): Promise<OnceState<T>>;
   /**
-   * Clears a key's result and fingerprint so the next call runs again. Takes one request.
+   * Clears a key's result and fingerprint so the next call runs again. Takes one request. If the key is running, has
+   * crashed, or has a newer result than `onlyIf` saw, a few more check its lease.
    *
-   * @returns false, without changing anything, if a call is running or crashed less than `lockAtMostForMs` ago, or if
-   * the result doesn't match `onlyIf`.
+   * @returns false, without changing anything, if a call is running or the result doesn't match `onlyIf`. A crashed call
+   * counts as running until its lease expires.
    * @throws HoldfastError `unavailable` if the store doesn't respond. The key may still have been cleared.
    * @example
    * ```ts
@@ -72,7 +74,9 @@ export function createOnce(options: CreateOnceOptions = {}): Once & Closable {
 
 /** Like `createOnce`, but error messages name the public function `apiName`. */
 export function createOnceFor(apiName: string, options: CreateOnceOptions): Once & Closable {
-  return buildOnce(createStoreContext(apiName, options, createKeyCommands));
+  return buildOnce(createStoreContext(apiName, options, createKeyCommands), () =>
+    checkPreviewNamespace(options),
+  );
 }
 
 /**
@@ -84,7 +88,7 @@ export function createOnceOver(backend: CronBackend, options: CronClientOptions 
   return buildOnce(createBackendContext("createOnceOver", backend, options));
 }
 
-function buildOnce(taskContext: TaskContext): Once & Closable {
+function buildOnce(taskContext: TaskContext, checkNamespace?: () => void): Once & Closable {
   const { clock, commands } = taskContext;
   const { createTryStart, requestsPerTry } = chooseRequestStrategy(taskContext);
   const createResultWait = createWaiterFactory(clock, commands.subscribe, requestsPerTry);
@@ -95,15 +99,22 @@ function buildOnce(taskContext: TaskContext): Once & Closable {
     options: Partial<SkippingOnceOptions<T>> = {},
   ) {
     if (typeof fn !== "function") throw invalid("once needs a function: once(key, fn).");
+    checkNamespace?.();
     return runTaskCall(taskContext, parseOnce(key, options), fn, (oncePlan, callback) =>
       runOrReplay(taskContext, oncePlan, createTryStart(oncePlan), createResultWait(oncePlan), callback),
     );
   }
 
   const methods: Pick<Once, "peek" | "forget"> & Closable = {
-    peek: (key) => peek(taskContext, key),
-    // Ignore the index that `keys.map(once.forget)` passes.
-    forget: (key, options) => forget(taskContext, key, typeof options === "number" ? {} : (options ?? {})),
+    async peek(key) {
+      checkNamespace?.();
+      return peek(taskContext, key);
+    },
+    async forget(key, options) {
+      checkNamespace?.();
+      // Ignore the index that `keys.map(once.forget)` passes.
+      return forget(taskContext, key, typeof options === "number" ? {} : (options ?? {}));
+    },
     close: taskContext.open.closing.close,
   };
   // The cast is safe because only a call with `whenRunning` can be skipped.

@@ -1,30 +1,25 @@
-/**
- * Matches the text that a template literal produces for a missing header or field, unless it's part of a longer word.
- */
-const MISSING_VALUE_PATTERN = /(?<![\p{L}\p{N}])(null|undefined|NaN|\[object \w+\])(?![\p{L}\p{N}])/gu;
+import { invalid } from "../core/errors.ts";
 
 /**
- * A quick check for these strings usually avoids compiling `MISSING_VALUE_PATTERN`, which takes milliseconds of a
- * Worker's CPU time.
+ * Matches the text that a template literal produces for a missing value. `undefined` counts at the end of any part, as
+ * in `user-undefined`. Real names often contain `null`, as in `dev_null`, so it must be a whole part.
  */
-const MISSING_VALUE_MARKERS = ["null", "undefined", "NaN", "[object "];
-
-const EMAIL_PATTERN = /[\w.+-]{1,64}@[a-zA-Z\d.]+/g;
+const MISSING_VALUE_PATTERN = /\[object [\w ]+\]|undefined(?=$|[:/|@#,;&?])|(?<=^|[:/])null(?=$|[:/])/;
 
 /**
- * Returns the words, such as `undefined`, that suggest a key or scope was built from a missing value. No other part of
- * the text is returned.
+ * Returns the word, such as `undefined`, that shows a key, scope, or job name was built from a missing value. No other
+ * part of the text is returned.
  */
-export function findMissingValues(text: string): string[] {
-  if (!MISSING_VALUE_MARKERS.some((marker) => text.includes(marker))) return [];
-  const matches = text.replace(EMAIL_PATTERN, maskNullSurname).match(MISSING_VALUE_PATTERN) ?? [];
-  return matches.map((match) => match.replace(/ \w+/, " …"));
+export function findMissingValue(text: string): string | undefined {
+  return MISSING_VALUE_PATTERN.exec(text)?.[0].replace(/ .+/, " …]");
 }
 
-/**
- * Masks "null" in an email address, because Null is also a surname (`john.null@example.com`). If "null" is the entire
- * local part or domain, it isn't masked and still counts as a missing value.
- */
-function maskNullSurname(address: string): string {
-  return /^null@|@null$/.test(address) ? address : address.replaceAll("null", "name");
+/** @throws HoldfastError `invalid-argument` if the text was built from a missing value. */
+export function rejectMissingValue(label: string, text: string): string {
+  const missingValue = findMissingValue(text);
+  if (missingValue === undefined) return text;
+  throw invalid(
+    `${label} contains "${missingValue}", probably from a missing header or field, so unrelated calls would share ` +
+      'it. Check the value first. If it\'s optional, give it a default, as in cursor ?? "none".',
+  );
 }

@@ -6,7 +6,10 @@ import type { Missed } from "../status/missed-runs.ts";
 
 /** Options for `cron.run` that specify the job, occurrence, and limits. */
 export interface CronRunOptions extends CommonOptions {
-  /** The job name, 1 to 256 UTF-16 code units. All callers of a job should use the same options. */
+  /**
+   * The job name, 1 to 256 UTF-16 code units. A name built from a missing value, such as `sync:undefined`, is rejected.
+   * All callers of a job should use the same options.
+   */
   readonly job: string;
   /**
    * Identifies the run by its scheduled time (a Date or equivalent ISO string) or the platform's execution ID (1 to 128

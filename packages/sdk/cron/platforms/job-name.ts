@@ -1,4 +1,4 @@
-import { findMissingValues } from "../../once/detect-undefined-in-keys.ts";
+import { findMissingValue } from "../../once/detect-undefined-in-keys.ts";
 import { jsonResponse } from "./outcome-to-http-response.ts";
 
 type MaybeJobName = string | null | undefined;
@@ -18,14 +18,14 @@ export async function findJobName<Args extends unknown[]>(
   const isValidName =
     typeof resolvedName === "string" &&
     resolvedName.trim() !== "" &&
-    findMissingValues(resolvedName).length === 0;
+    findMissingValue(resolvedName.trim()) === undefined;
   return isValidName ? resolvedName : undefined;
 }
 
 /** The handler isn't called, because no lock would protect it. */
 export function missingNameResponse(apiName: string): Response {
   const detail =
-    `${apiName} ran nothing because the job name function returned no name, or a name containing "undefined" or ` +
+    `${apiName} ran nothing because the job name function returned no name, or one built from "undefined" or ` +
     '"null". Check the path and query that the scheduler calls, and make sure the function handles this job.';
   console.error(`holdfast: ${detail}`);
   return jsonResponse(400, { outcome: "error", code: "invalid-argument", detail });

@@ -101,7 +101,7 @@ onEveryEngine("a cron route that gets its job name from a function", (f) => {
     });
 
     it.each(
-      [undefined, null, "", " ", "cron:null", "undefined-task", "[object Object]", ["a", "b"]].map((name) => [
+      [undefined, null, "", " ", "cron:null", "task-undefined", "[object Object]", ["a", "b"]].map((name) => [
         name,
       ]),
     )("returns 400 and doesn't run or list a job if the name function returns %j", async (name) => {

@@ -72,7 +72,7 @@ interface QStashRouteOptions<Args extends unknown[]> extends Omit<QStashOptions,
  * a 503 whose `Retry-After` grows with each retry.
  *
  * @param job - The job's name. Give each route its own. If a route serves multiple jobs, pass a function of the
- *   handler's arguments, which is called after the request is verified. If it returns no name, or one with the word
+ *   handler's arguments, which is called after the request is verified. If it returns no name, or one built from
  *   `undefined` or `null`, the route returns 400. To read a `Request`'s body there, use `request.clone()`.
  * @param options - See {@link QStashOptions}. `store` can also be a function of the handler's arguments:
  *   `(request, env) => durableObjectStore(env.HOLDFAST)`.

@@ -1,0 +1,44 @@
+import { describe, expect, it, vi } from "vitest";
+import { createCron } from "../../packages/sdk/cron/index.ts";
+import { isFirst } from "../../packages/sdk/first/index.ts";
+import { createOnce } from "../../packages/sdk/once/index.ts";
+import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
+
+const store = memoryStore();
+
+describe.each<[string, (name: string) => Promise<unknown>]>([
+  ["once", (key) => createOnce({ store })(key, vi.fn())],
+  ["once.peek", (key) => createOnce({ store }).peek(key)],
+  ["once.forget", (key) => createOnce({ store }).forget(key)],
+  ["isFirst", (key) => isFirst(key, { store, forMs: 1000 })],
+  ["cron.run", (job) => createCron({ store }).run({ job, occurrence: "a" }, vi.fn())],
+])("%s", (_, use) => {
+  it.each([
+    ["undefined", "undefined"],
+    ["undefined:secret", "undefined"],
+    ["secret/undefined/1", "undefined"],
+    ["secret-undefined", "undefined"],
+    ["secret_undefined:1", "undefined"],
+    ["secretundefined", "undefined"],
+    ["null", "null"],
+    ["secret:null", "null"],
+    ["secret/null/1", "null"],
+    ["secret-[object Promise]-1", "[object …]"],
+  ])("rejects %s, without repeating the rest of it", async (name, word) => {
+    const error = await use(name).catch((thrown) => thrown);
+    expect(error).toMatchObject({ code: "invalid-argument", message: expect.stringContaining(`"${word}"`) });
+    expect(String(error)).not.toContain("secret");
+  });
+
+  it.each([
+    "null-island:ann",
+    "undefined-labs:ann",
+    "acme:dev_null",
+    "order:nullable",
+    "mail:john.null@example.com",
+    "post:undefined behavior",
+    "x-NaN-y",
+  ])("accepts %s", async (name) => {
+    await expect(use(name)).resolves.toBeDefined();
+  });
+});
