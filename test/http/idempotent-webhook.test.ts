@@ -19,7 +19,7 @@ function webhook(key: IdempotentOptions<[Request]>["key"] & {}, result: unknown 
   return { fulfil, deliver };
 }
 
-it.each(["stripe:undefined", "order_null", "null", "event:[object Object]"])(
+it.each(["stripe:undefined", "order:null", "null", "event:[object Object]"])(
   "an idempotent webhook returns 400 for the key %s, which looks built from a missing field",
   async (key) => {
     const { fulfil, deliver } = webhook(() => key);

@@ -192,7 +192,8 @@ async function callOnce(
     for (const fingerprint of fingerprints.exact) {
       try {
         const onceOutcome = await once(name, runHandler, { ...times, ...storeOptions, fingerprint });
-        if (!embedsOtherFingerprint(onceOutcome.result, fingerprints)) return onceOutcome;
+        if (onceOutcome.resultDropped || !embedsOtherFingerprint(onceOutcome.result, fingerprints))
+          return onceOutcome;
       } catch (error) {
         if (!hasCode(error, "kind-mismatch")) throw error;
       }

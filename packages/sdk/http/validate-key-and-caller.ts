@@ -1,5 +1,5 @@
 import { warnOnce } from "../core/warn-once.ts";
-import { findMissingValues } from "../once/detect-undefined-in-keys.ts";
+import { findMissingValue } from "../once/detect-undefined-in-keys.ts";
 import { Problem } from "./problem-details.ts";
 
 // The key and the caller's identity come from the client, so an invalid value gets a 4xx response. If the app's options
@@ -79,8 +79,7 @@ export function checkCaller(caller: unknown): string | number {
 }
 
 function isFromMissingValue(option: "key" | "scope", text: string): boolean {
-  // Random keys can legitimately contain NaN between separators.
-  const missingValue = findMissingValues(text).find((match) => match !== "NaN");
+  const missingValue = findMissingValue(text);
   if (missingValue === undefined) return false;
   warnOnce(
     `a request was refused because the ${option} option returned a string containing "${missingValue}", probably from a ` +
