@@ -3,6 +3,7 @@ import { namespacedChannel } from "../../core/commands/notification-channels.ts"
 import type { Store } from "../../core/index.ts";
 import { isCronStore } from "../../runs/commands/cron-store.ts";
 import { decodeBegin, decodeFinish, decodeForget } from "../../runs/commands/decode-replies.ts";
+import { forgetUnlessHeld } from "../../runs/commands/forget-crashed-key.ts";
 import { onceChannel, taskKeys, taskLock } from "../../runs/commands/redis-key-names.ts";
 import { sendScript } from "../../runs/commands/send-script.ts";
 import type { BeginAsk, FinishAsk, TaskCommands } from "../../runs/commands/task-commands.ts";
@@ -13,6 +14,16 @@ import { beginOnceScript, finishOnceScript, forgetScript } from "./scripts.gener
 export function createKeyCommands(store: Store, namespace: string, locks?: InspectsLocks): TaskCommands {
   if (isCronStore(store)) return store.cronCommands(store, namespace, locks);
   const readTasks = createTaskReader(store, namespace, locks);
+  const look: TaskCommands["look"] = async ({ tasks, results, details }, options) => {
+    const { now, found } = await readTasks(tasks, results, options, details);
+    return {
+      now,
+      records: found.map(
+        (foundKey) =>
+          foundKey && { ...foundKey.record, ...((results || details) && { once: foundKey.once }) },
+      ),
+    };
+  };
   return {
     begin: async (request, options) =>
       decodeBegin(
@@ -34,20 +45,12 @@ export function createKeyCommands(store: Store, namespace: string, locks?: Inspe
           options,
         ),
       ),
-    async look({ tasks, results, details }, options) {
-      const { now, found } = await readTasks(tasks, results, options, details);
-      return {
-        now,
-        records: found.map(
-          (foundKey) =>
-            foundKey && { ...foundKey.record, ...((results || details) && { once: foundKey.once }) },
-        ),
-      };
-    },
-    forget: async ({ once, id, fence = 0 }, options) =>
+    look,
+    forget: forgetUnlessHeld(look, async ({ once, id, fence = 0, lostFence = 0 }, options) =>
       decodeForget(
-        await sendScript(store, forgetScript, taskKeys(namespace, { once }), [id, fence], options),
+        await sendScript(store, forgetScript, taskKeys(namespace, { once }), [id, fence, lostFence], options),
       ),
+    ),
     subscribe: subscribeTo(store, namespace),
   };
 }

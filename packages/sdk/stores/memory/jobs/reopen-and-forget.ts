@@ -1,4 +1,5 @@
-import type { ForgetAsk, Reopened, Task } from "../../../runs/commands/task-commands.ts";
+import type { StoreForgetRequest } from "../../../runs/commands/forget-crashed-key.ts";
+import type { Reopened, Task } from "../../../runs/commands/task-commands.ts";
 import type { CommandContext } from "../database/database.ts";
 import type { AttemptEndedCheck } from "./detect-crashed-attempts.ts";
 import { recordRunOutcome } from "./run-history.ts";
@@ -28,11 +29,12 @@ export function reopen(
 const MAX_TRACKED_FORGET_CALLS = 16;
 
 /** Clears a `once` key. Returns false if it's running or its result doesn't match `fence`. */
-export function forget(context: CommandContext, { once, id, fence }: ForgetAsk): boolean {
+export function forget(context: CommandContext, { once, id, fence, lostFence }: StoreForgetRequest): boolean {
   const task = findTask(context, { once });
   // `forgottenBy` detects a retry of this call, which must not delete a result stored since the first try.
   if (!task || task.state === "idle" || task.forgottenBy.includes(id)) return true;
-  if (task.state === "running" && context.now < task.deadline) return false;
+  if (task.state === "running" && context.now < task.deadline && task.latest.fence !== lostFence)
+    return false;
   if (fence !== undefined && task.latest.fence !== fence) return false;
   task.forgottenBy = [id, ...task.forgottenBy].slice(0, MAX_TRACKED_FORGET_CALLS);
   // Incrementing the round makes the cleared attempt's delayed requests stale.

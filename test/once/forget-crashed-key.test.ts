@@ -1,0 +1,39 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, it } from "vitest";
+import { createLocks, restStore, type Store } from "../../packages/sdk/core/index.ts";
+import { createOnce } from "../../packages/sdk/once/index.ts";
+import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
+import { gate } from "../support/event-order.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+
+onEveryEngine("once.forget", (f) => {
+  describe.each<[string, () => Store]>([
+    ["Redis", () => restStore({ url: f.gateway.url, token: TOKEN })],
+    ["the memory store", () => memoryStore()],
+  ])("on %s", (_, createStore) => {
+    it("clears a crashed key as soon as its lease has expired", async () => {
+      const [store, key, began] = [createStore(), f.name(), gate()];
+      let hasCrashed = false;
+      const run: Store["run"] = (...request) => (hasCrashed ? new Promise(() => {}) : store.run(...request));
+      const crash = () => {
+        hasCrashed = true;
+        began.open();
+        return new Promise(() => {});
+      };
+      createOnce({ store: { ...store, run } })(key, crash, { ttlMs: 1000 }).catch(() => {});
+      await began.opened;
+      const once = createOnce({ store });
+      expect(await once.forget(key)).toBe(false);
+      await sleep(1100);
+      expect(await once.forget(key)).toBe(true);
+      expect(await once.peek(key)).toEqual({ state: "free" });
+    });
+
+    it("keeps a running key whose lock is in another store", async () => {
+      const once = createOnce({ store: createStore(), locks: createLocks({ store: memoryStore() }) });
+      const key = f.name();
+      const { result } = await once(key, () => sleep(120_000).then(() => once.forget(key)));
+      expect(result).toBe(false);
+    });
+  });
+});
