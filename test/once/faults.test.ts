@@ -39,7 +39,10 @@ onEveryEngine("once() under database and network failures", (f) => {
     const { result, ...first } = await once(key, large, { ttlMs: 2000 });
     expect(first).toMatchObject({ recorded: true, resultDropped: expect.stringContaining("too large") });
     expect(result).toHaveLength(100_000);
-    expect(await once(key, large)).toMatchObject({ outcome: "remembered", result: undefined });
+    expect(await once(key, large)).toMatchObject({
+      outcome: "remembered",
+      resultDropped: expect.any(String),
+    });
     expect(large).toHaveBeenCalledOnce();
   });
 

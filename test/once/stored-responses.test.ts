@@ -47,7 +47,7 @@ inBothRequestModes("once() with a function that returns a Response", (connect, f
     const [first, again] = await twice(() => new Response(endless));
     expect(parts).toBeLessThan(20);
     expect((await first.result.body?.getReader().read())?.value?.[0]).toBe(1);
-    expect(again).toMatchObject({ result: undefined, resultDropped: expect.any(String) });
+    expect(again).toMatchObject({ outcome: "remembered", resultDropped: expect.any(String) });
   });
 
   it.each<[string, () => Response | Promise<Response>, RegExp]>([

@@ -84,7 +84,7 @@ onEveryEngine("once() results", (f) => {
     async (_, result, why) => {
       expect(await twice(() => result, { maxResultLength: 100 })).toMatchObject([
         { outcome: "ran", result, recorded: true, resultDropped: expect.stringMatching(why) },
-        { outcome: "remembered", result: undefined, resultDropped: expect.any(String) },
+        { outcome: "remembered", resultDropped: expect.any(String) },
       ]);
     },
   );

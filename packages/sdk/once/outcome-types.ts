@@ -17,7 +17,7 @@ export type OnceOutcome<T> = {
   readonly result: T;
   /**
    * Set to the reason if the result couldn't be stored. The function still doesn't rerun. Only the call that ran it has
-   * the result; for other calls, `result` is `undefined`.
+   * the result; for other calls, reading `result` throws a `HoldfastError` with the code `refused`.
    */
   readonly resultDropped?: string;
 } & (

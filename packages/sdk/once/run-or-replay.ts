@@ -13,7 +13,7 @@ import type { OnceOutcome, OnceRun, OnceSkipped } from "./outcome-types.ts";
 import { runOnce } from "./run-and-store-result.ts";
 import { recreateFailure } from "./serialize-failure.ts";
 import type { Busy, StartResult, TryStartAttempt } from "./start-result-types.ts";
-import { decodeOnceResult } from "./stored-result.ts";
+import { decodeOnceResult, guardDroppedResult } from "./stored-result.ts";
 import type { ResultWaiter } from "./wait-for-result.ts";
 
 export async function runOrReplay<T>(
@@ -51,7 +51,7 @@ export async function runOrReplay<T>(
 
 function replayOutcome<T>(oncePlan: OncePlan<T>, succeededReply: SucceededReply): OnceOutcome<T> {
   const decodedResult = decodeOnceResult<T>(succeededReply);
-  if (!("thrown" in decodedResult)) return { outcome: "remembered", ...decodedResult };
+  if (!("thrown" in decodedResult)) return guardDroppedResult({ outcome: "remembered", ...decodedResult });
   oncePlan.rethrow?.(toThrownResponse(decodedResult.thrown));
   throw recreateThrow(decodedResult.thrown);
 }

@@ -25,7 +25,7 @@ export type Outcome<T> = OccurrenceIdentity &
         /** Time since the latest scheduled time. Set only if this call doesn't match `schedule`. */
         readonly lateMs?: number;
       }
-    | /** An earlier delivery succeeded. If `remembered` is true, `result` is a copy of its result. */ {
+    | /** An earlier delivery succeeded. `result` is a copy of its result, and throws if `remembered` is false. */ {
         readonly outcome: "skipped";
         readonly why: "succeeded";
         readonly result: T | undefined;
@@ -48,7 +48,7 @@ export type Outcome<T> = OccurrenceIdentity &
          */
         readonly retryAfterMs?: number;
       }
-    | /** The occurrence succeeded elsewhere while this call waited. */ {
+    | /** The occurrence succeeded elsewhere while this call waited. `result` throws if `remembered` is false. */ {
         readonly outcome: "waited";
         readonly result: T | undefined;
         readonly remembered: boolean;

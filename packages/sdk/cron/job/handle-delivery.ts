@@ -5,6 +5,7 @@ import { runTaskCall } from "../../runs/attempt/run-task-call.ts";
 import { createStartRequests, fingerprintMismatchError } from "../../runs/attempt/send-begin-requests.ts";
 import type { Attempt, TaskPlan, TaskRunResult } from "../../runs/attempt/task-plan.ts";
 import type { RunsClientContext } from "../../runs/client-context.ts";
+import { withUnstoredResult } from "../../runs/results/unstored-result.ts";
 import { findMissedBetween, findMissedForIdRun } from "../status/build-missed-runs-report.ts";
 import type { Missed } from "../status/missed-runs.ts";
 import type { DeliveryOrigin } from "./delivery-origin.ts";
@@ -58,7 +59,7 @@ export async function handleDelivery<T>(
   const outcome = { ...task, ...toDeliveryOutcome(runResult, parsedRun, nowEpochMs) };
   if (outcome.outcome === "skipped") context.emit({ type: "run-skipped", task, why: outcome.why });
   if (runResult.state === "exhausted") context.emit({ type: "run-skipped", task, why: "exhausted" });
-  return outcome;
+  return runResult.state === "succeeded" && !runResult.remembered ? withUnstoredResult(outcome) : outcome;
 }
 
 async function runOccurrence<T>(

@@ -41,8 +41,7 @@ export function responseForOutcome(outcome: Outcome<unknown>, rerunAdvice: strin
   const { job, occurrence } = outcome;
   const why = outcome.outcome === "skipped" ? outcome.why : undefined;
   const body = { job, occurrence, outcome: outcome.outcome, ...(why && { why }) };
-  if (hasSucceeded(outcome))
-    return jsonResponse(200, { ...body, ...("result" in outcome && toJsonSafeResult(outcome.result)) });
+  if (hasSucceeded(outcome)) return jsonResponse(200, { ...body, ...toJsonSafeResult(resultIfAny(outcome)) });
   if (outcome.outcome !== "skipped") return jsonResponse(500, body);
   if (outcome.why === "succeeded")
     return jsonResponse(409, { ...body, lateMs: outcome.lateMs, detail: rerunAdvice });
@@ -55,6 +54,13 @@ export function findReturnedResponse(outcome: Outcome<unknown>): Response | unde
   const failure = "error" in outcome && outcome.error instanceof FailedResponse && outcome.error.response;
   const returnValue = outcome.outcome === "ran" ? outcome.result : failure;
   return isResponse(returnValue) ? returnValue : undefined;
+}
+
+/** A duplicate must succeed even if the result that it would repeat wasn't stored. */
+export function resultIfAny(outcome: Outcome<unknown>): unknown {
+  return "result" in outcome && (outcome.outcome === "ran" || outcome.remembered)
+    ? outcome.result
+    : undefined;
 }
 
 export function jsonResponse(status: number, body: object, headers: Record<string, string> = {}): Response {

@@ -7,7 +7,7 @@ import type { Outcome } from "../../job/delivery-outcome.ts";
 import { attachRunProperty } from "../attach-run-property.ts";
 import { type CronHandlerOptions, createInvocationHandler } from "../create-invocation-handler.ts";
 import { findJobName, type JobName } from "../job-name.ts";
-import { requireDone } from "../outcome-to-http-response.ts";
+import { requireDone, resultIfAny } from "../outcome-to-http-response.ts";
 import { callHandler, type LambdaHandler } from "./call-lambda-handler.ts";
 import { describeInvocation } from "./describe-invocation.ts";
 import type { ScheduledEvent } from "./identify-occurrence.ts";
@@ -44,7 +44,7 @@ export interface LambdaContext {
  *
  * @param job - The job's name. Give each function its own. If one rule invokes the function with different inputs, or
  *   many schedules invoke it at once, pass a function of the handler's arguments that returns a name for each. The
- *   invocation fails if it returns no name, or one with the word `undefined` or `null`.
+ *   invocation fails if it returns no name, or one built from `undefined` or `null`.
  * @param options - `schedule` accepts `cron(…)`, `rate(…)`, and `at(…)`, but missed runs are only detected with
  *   `cron(…)`.
  * @throws HoldfastError `invalid-argument` for an invalid name, handler, or option.
@@ -86,7 +86,7 @@ export function withEventBridge<
     const jobName = await findJobName(job, [event, context]);
     if (jobName === undefined)
       throw invalid(
-        'withEventBridge\'s job name function returned no name, or one containing "undefined" or "null". Check that ' +
+        'withEventBridge\'s job name function returned no name, or one built from "undefined" or "null". Check that ' +
           "the event has the expected fields.",
       );
     const { occurrence, origin, scheduledAt } = await describeInvocation(
@@ -122,9 +122,7 @@ export function withEventBridge<
           if (!findFailure(result) && !hasStoppedEarly(result, run.signal)) resolve(result);
           return result;
         }).then((outcome) => checkOutcome(outcome, options));
-        backgroundWork.push(
-          outcomePromise.then((outcome) => resolve("result" in outcome ? outcome.result : undefined), reject),
-        );
+        backgroundWork.push(outcomePromise.then((outcome) => resolve(resultIfAny(outcome)), reject));
       })) as Result;
     } finally {
       // Wait for background work here, because Lambda freezes the process as soon as the handler returns.
