@@ -19,6 +19,10 @@ const jobRunSchema = z
     scheduledAt: timestampSchema.nullable(),
     state: z.enum(["running", "succeeded", "failed", "abandoned", "skipped"]),
     why: z.enum(["succeeded", "running", "too-soon", "overlap", "exhausted"]).optional(),
+    overdue: z
+      .literal(true)
+      .optional()
+      .describe("Set if the run has been in progress for over an hour, and set no time limit of its own."),
     attempt: z.int(),
     fence: z.union([zero, fence]),
     startedAt: timestampSchema,
@@ -69,7 +73,7 @@ const jobStatusFields = {
   overdue: z
     .boolean()
     .describe(
-      "True if a run is late by more than the job's usual delay, no run has succeeded since, and none is in progress.",
+      "True if a run is late by more than the job's usual delay, no run has succeeded since, and none is in progress. Also true if a run is overdue.",
     ),
 };
 

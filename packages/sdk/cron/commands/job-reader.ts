@@ -63,7 +63,7 @@ function reconcileRunState(run: RunRecord, task: DecodedTask | null | undefined)
   // succeed.
   if (task === null || task.runId !== run.id) return [{ ...run, state: "abandoned" }];
   const { state, endedAt, error } = task.record;
-  if (state === "running") return [run];
+  if (state === "running") return [task.overdue ? { ...run, overdue: true } : run];
   // The attempt was withdrawn: it never ran.
   if (state === "idle") return [];
   return [{ ...run, state, endedAt, error }];

@@ -8,6 +8,8 @@ export interface DeliveryOrigin {
   readonly mayBeLate?: boolean;
   /** Set to stop waiting at the next scheduled time, if that comes before `waitMs` elapses. */
   readonly waitsUntilNextTime?: boolean;
+  /** How long a run is expected to take if `lockAtMostForMs` isn't set. Default: an hour. */
+  readonly usualRunMs?: number;
   /** Maximum requests to spend waiting, on platforms that limit them. Overridden by `maxRequests`. */
   readonly maxWaitRequests?: number;
 }

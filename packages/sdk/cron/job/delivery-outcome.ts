@@ -43,8 +43,9 @@ export type Outcome<T> = OccurrenceIdentity &
         readonly outcome: "skipped";
         readonly why: "running" | "overlap" | "too-soon";
         /**
-         * How long to wait before redelivering. For `running`, the time until that run's deadline. For `overlap` and
-         * `too-soon`, the time until this occurrence's turn. Earlier skipped ones go first.
+         * How long to wait before redelivering. For `running`, the time until that run should have ended. For
+         * `overlap` and `too-soon`, the time until this occurrence's turn. Earlier skipped ones go first. Each run is
+         * assumed to take `lockAtMostForMs`, or an hour if that isn't set.
          */
         readonly retryAfterMs?: number;
       }

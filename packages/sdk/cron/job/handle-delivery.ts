@@ -59,6 +59,8 @@ export async function handleDelivery<T>(
   const outcome = { ...task, ...toDeliveryOutcome(runResult, parsedRun, nowEpochMs) };
   if (outcome.outcome === "skipped") context.emit({ type: "run-skipped", task, why: outcome.why });
   if (runResult.state === "exhausted") context.emit({ type: "run-skipped", task, why: "exhausted" });
+  if ("overdueOccurrence" in runResult && runResult.overdueOccurrence !== undefined)
+    throw overdueRunError(parsedRun, runResult.overdueOccurrence);
   return runResult.state === "succeeded" && !runResult.remembered ? withUnstoredResult(outcome) : outcome;
 }
 
@@ -83,6 +85,16 @@ async function runOccurrence<T>(
     { ...parsedRun.plan, onFirstAttempt: onAttemptStarted },
     // Spreading would take the signal and lease on the function's behalf.
     (attempt) => fn(Object.assign(attempt, parsedRun.task, { scheduledAt })),
+  );
+}
+
+/** An ordinary skip would hide a hung run until its time limit. */
+function overdueRunError({ task }: ParsedRunOptions, overdueOccurrence: string): HoldfastError {
+  return new HoldfastError(
+    "timeout",
+    `the job ${JSON.stringify(task.job)} didn't start, because its run ${overdueOccurrence} has held the lock for ` +
+      "over an hour. If that run is stuck, stop its process. If the job needs this long, give it its own time limit " +
+      "with lockAtMostForMs.",
   );
 }
 

@@ -27,8 +27,6 @@ export interface IdentifiedDelivery {
   readonly lateMs?: number;
   /** Set if the call specified no time zone, and its timing suggests that the scheduler uses a non-default zone. */
   readonly isZoneGuessed?: boolean;
-  /** Set for plain-interval jobs, which specify neither an occurrence nor a schedule. */
-  readonly isInterval?: boolean;
 }
 
 /** @throws HoldfastError `invalid-argument` if no occurrence is available or one is invalid. */
@@ -83,7 +81,6 @@ function identifyIntervalRun({ lockAtLeastForMs }: CronRunOptions, nowEpochMs: n
     occurrence: intervalJobOccurrence(nowEpochMs),
     schedule: undefined,
     firedSchedule: undefined,
-    isInterval: true,
   };
 }
 

@@ -61,14 +61,17 @@ export interface CronRunOptions extends CommonOptions {
    * skipped. Range: 0 to `lockAtMostForMs`. Default: 0.
    *
    * A job on a plain interval needs only this option. Set it slightly shorter than the interval, up to 24 hours. Each
-   * call is then a separate occurrence, and `lockAtMostForMs` defaults to at least this value.
+   * call is then a separate occurrence.
    */
   readonly lockAtLeastForMs?: number;
   /** Whether to skip, queue, or allow this occurrence while another is running. Default: `skip`. */
   readonly overlap?: "skip" | "queue" | "allow";
   /** Whether to skip or wait for the result if this occurrence is running elsewhere. Default: `skip`. */
   readonly whenRunning?: "skip" | "wait";
-  /** Maximum wait for `queue` and `wait`. Range: 0 to 2,147,483,647 ms. Default: `lockAtMostForMs`. */
+  /**
+   * Maximum wait for `queue` and `wait`. Range: 0 to 2,147,483,647 ms. Default: `lockAtMostForMs` if you set it,
+   * otherwise an hour or `lockAtLeastForMs`, whichever is longer.
+   */
   readonly waitMs?: number;
   /**
    * Maximum attempts per occurrence before giving up, across all deliveries and including crashes. Range: 1 to

@@ -59,8 +59,8 @@ interface PlatformOptions {
   /**
    * Maximum time a delivery can hold the lock, including retries. After that, `run.signal` aborts and other runs can
    * start. Range: 1,000 to 86,400,000 ms (24 h). Default: 900,000 (15 min) on Cloudflare or Lambda, and 1,800,000 (30
-   * min) on Vercel or with QStash. If the platform reports a later deadline, the default extends to it, as far as
-   * `maxRequests` allows with your `ttlMs`.
+   * min) on Vercel. If the platform reports a later deadline, the default extends to it, as far as `maxRequests` allows
+   * with your `ttlMs`. With QStash outside Vercel, the default is 24 hours, and a run is overdue after an hour.
    */
   readonly lockAtMostForMs?: number;
   /**
@@ -111,8 +111,8 @@ export interface ScheduledRun extends Run {
 interface PlatformSettings {
   /** The public function that was called. */
   readonly maker: string;
-  /** The platform's time limit per delivery, unless the app overrides it. */
-  readonly limitMs: number;
+  /** The platform's time limit per delivery, if it has one and the app doesn't override it. */
+  readonly limitMs?: number;
   /**
    * If true, a delivery aborts before its `reportedTimeLimit` even if the app set `lockAtMostForMs` or `waitMs`. If the
    * handler hasn't started by then, the error also says whether the delivery was still connecting or waiting.
@@ -154,7 +154,7 @@ export function createInvocationHandler(
   const userOptions = checkOptions(apiName, options);
   // An app that sets either option has chosen its own time limit.
   const hasCustomLimits = userOptions.lockAtMostForMs !== undefined || userOptions.waitMs !== undefined;
-  const defaultLimit = { ms: defaultLimitMs, settingName: "lockAtMostForMs" };
+  const defaultLimit = defaultLimitMs ? { ms: defaultLimitMs, settingName: "lockAtMostForMs" } : undefined;
   const defaults = {
     // Platforms retry a few times at most, so a skipped delivery could be lost.
     overlap: "queue",
@@ -189,7 +189,7 @@ export function createInvocationHandler(
     const callOptions: CronRunOptions = {
       job,
       ...defaults,
-      ...(timeLimit && { waitMs: waitMsForLimit(timeLimit, defaultLimitMs) }),
+      ...(timeLimit && defaultLimitMs && { waitMs: waitMsForLimit(timeLimit, defaultLimitMs) }),
       ...run,
       ...(reportedTimeLimit && {
         lockAtMostForMs: maxHoldMsForLimit(reportedTimeLimit, defaultRunOptions.lockAtMostForMs, userOptions),

@@ -26,7 +26,7 @@ const DEFAULT_RETRY_AFTER_MS = 30_000;
  * - 200: The occurrence succeeded.
  * - 503: This delivery was skipped, but its occurrence hasn't succeeded. Either it's running elsewhere and may still
  *   fail, or another occurrence is running. Because schedulers retry only a few times, `Retry-After` is long enough
- *   that the run is sure to be able to start. It depends on `lockAtMostForMs`.
+ *   that the run should be able to start. It allows each run its `lockAtMostForMs`, or an hour if that isn't set.
  * - 409: This delivery doesn't match a scheduled time, and was skipped because the latest scheduled run succeeded.
  * - 500: `failed` or `gave-up`. The body omits the error, which may contain secrets.
  */

@@ -12,9 +12,12 @@ export interface JobStatus {
   readonly lastSucceededAt: Date | null;
   /** The next scheduled time, if the schedule is known. */
   readonly nextAt: Date | null;
-  /** True if a run is more than `missedAfterMs` late, none has succeeded since, and none is running. */
+  /**
+   * True if a run is more than `missedAfterMs` late, none has succeeded since, and none is running. Also true if a run
+   * that didn't set `lockAtMostForMs` has been in progress for over an hour.
+   */
   readonly overdue: boolean;
-  /** The first scheduled time with no successful run, if the job is overdue. */
+  /** If the job is overdue, the first scheduled time with no successful run, or else when its long run started. */
   readonly overdueSince: Date | null;
   /**
    * The latest run's state, or `missed` if no run started at the latest scheduled time. A run whose process was killed
@@ -39,7 +42,8 @@ export function jobStatus(history: JobHistory & { readonly job: string }): JobSt
     parsedSchedule && runState !== "running"
       ? firstTimeWithoutSuccess(history, parsedSchedule, lastDueAt)
       : undefined;
-  const overdue =
+  const longRun = runs.find((run) => run.overdue);
+  const isLate =
     lastDueAt !== undefined && firstUnsuccessfulAt !== undefined && firstUnsuccessfulAt <= lastDueAt;
   return {
     job,
@@ -48,9 +52,9 @@ export function jobStatus(history: JobHistory & { readonly job: string }): JobSt
     latest: runs[0] ?? null,
     lastSucceededAt: toDate(lastSucceededAt),
     nextAt: toDate(parsedSchedule?.after(now)),
-    overdue,
-    overdueSince: overdue ? toDate(firstUnsuccessfulAt) : null,
-    state: overdue ? stateOfDueTime(history, lastDueAt) : runState,
+    overdue: isLate || longRun !== undefined,
+    overdueSince: toDate(isLate ? firstUnsuccessfulAt : longRun?.startedAt),
+    state: isLate ? stateOfDueTime(history, lastDueAt) : runState,
     error: findError(history),
   };
 }

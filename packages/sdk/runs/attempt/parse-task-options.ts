@@ -3,7 +3,7 @@ import { checkMs, checkSignal, checkWhole } from "../../core/validate-arguments.
 import { taskLock } from "../commands/redis-key-names.ts";
 import type { Task } from "../commands/task-commands.ts";
 import { DAY_MS, HOUR_MS, TASK_LIMITS } from "../limits-and-validation.ts";
-import { splitRequestBudget, ttlWithinBudget } from "./allocate-max-requests.ts";
+import { maxHoldWithinBudget, splitRequestBudget, ttlWithinBudget } from "./allocate-max-requests.ts";
 import type { TaskPlan } from "./task-plan.ts";
 
 const DEFAULT_RESULT_LENGTH = 8192;
@@ -13,7 +13,8 @@ const MAX_RESULT_LENGTH = 1_000_000;
 export interface CommonOptions {
   /**
    * Maximum time a call can hold the lock, including retries. After that, `run.signal` aborts and other calls can run.
-   * Range: 1,000 to 86,400,000 ms (24 h). Default: 3,600,000 (1 h).
+   * Range: 1,000 to 86,400,000 ms (24 h). Default: 24 hours. With `maxRequests`, the default is as long as the renewals
+   * last, and at least an hour. If you don't set it, a job's run is overdue after an hour.
    */
   readonly lockAtMostForMs?: number;
   /**
@@ -54,27 +55,37 @@ const MIN_TTL_MS = 100;
 const DEFAULT_TTL_MS = 30_000;
 const DEFAULT_GRACE_MS = 5000;
 
-/** Validates the options that jobs share with `once`. The remaining plan fields get the values `once` uses. */
+/**
+ * Validates the options that jobs share with `once`. The remaining plan fields get the values `once` uses.
+ *
+ * @param usualRunMs - How long a run is expected to take if the caller sets no limit.
+ */
 export function parseTaskPlan(
   task: Task,
   options: CommonOptions & { keepForMs: number; waitMs?: number; lockAtLeastForMs?: number },
   minRetentionMs: number,
+  usualRunMs: number = HOUR_MS,
 ): TaskPlan {
-  const { lockAtMostForMs = HOUR_MS, lockAtLeastForMs = 0, keepForMs, signal } = options;
-  checkMs("lockAtMostForMs", lockAtMostForMs, TASK_LIMITS.lockAtMostForMs.min, DAY_MS);
+  const { lockAtMostForMs: chosenLimitMs, lockAtLeastForMs = 0, keepForMs, signal } = options;
+  const maxLimitMs = chosenLimitMs === undefined ? DAY_MS : chosenLimitMs;
+  checkMs("lockAtMostForMs", maxLimitMs, TASK_LIMITS.lockAtMostForMs.min, DAY_MS);
   const budget = splitRequestBudget(options.maxRequests);
-  const { waitMs = lockAtMostForMs } = options;
   const { graceMs = DEFAULT_GRACE_MS, maxResultLength = DEFAULT_RESULT_LENGTH } = options;
   const maxLimitHint = " (at most lockAtMostForMs)";
   checkSignal(signal);
-  if (options.ttlMs !== undefined) checkMs("ttlMs", options.ttlMs, MIN_TTL_MS, lockAtMostForMs, maxLimitHint);
+  if (options.ttlMs !== undefined) checkMs("ttlMs", options.ttlMs, MIN_TTL_MS, maxLimitMs, maxLimitHint);
+  checkMs("lockAtLeastForMs", lockAtLeastForMs, 0, maxLimitMs, maxLimitHint);
+  const expectedRunMs = chosenLimitMs ?? Math.max(usualRunMs, lockAtLeastForMs);
+  const { waitMs = expectedRunMs } = options;
+  const ttlMs = ttlWithinBudget(budget, expectedRunMs, options.ttlMs, DEFAULT_TTL_MS);
+  const lockAtMostForMs = chosenLimitMs ?? Math.min(maxHoldWithinBudget(budget, ttlMs), DAY_MS);
   return {
     params: {
       task,
       lock: "task",
       attempts: 0,
       lockAtMostForMs,
-      lockAtLeastForMs: checkMs("lockAtLeastForMs", lockAtLeastForMs, 0, lockAtMostForMs, maxLimitHint),
+      lockAtLeastForMs,
       keepForMs: checkMs("keepForMs", keepForMs, minRetentionMs, TASK_LIMITS.keepForMs.max),
       scheduledAt: null,
       schedule: null,
@@ -83,7 +94,9 @@ export function parseTaskPlan(
       fingerprint: "",
     },
     lockName: taskLock(task),
-    ttlMs: ttlWithinBudget(budget, lockAtMostForMs, options.ttlMs, DEFAULT_TTL_MS),
+    ttlMs,
+    expectedRunMs,
+    overdueAfterMs: chosenLimitMs === undefined ? Math.max(expectedRunMs, HOUR_MS) : undefined,
     budget,
     graceMs: checkMs("graceMs", graceMs, 0, DAY_MS),
     waitMs: checkMs("waitMs", waitMs, LIMITS.waitMs.min, LIMITS.waitMs.max),

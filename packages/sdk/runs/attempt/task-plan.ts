@@ -20,6 +20,13 @@ export interface TaskPlan {
   readonly params: Omit<BeginAsk, "fence" | "round" | "host" | "id" | "held" | "ends">;
   readonly lockName: string;
   readonly ttlMs: number;
+  /**
+   * The `lockAtMostForMs` option, or else a usual run's length. Waits, retry delays, and the TTL are based on it, because
+   * the default limit is far longer than most runs.
+   */
+  readonly expectedRunMs: number;
+  /** Set unless the caller chose a time limit. See `overdue-runs.ts`. */
+  readonly overdueAfterMs: number | undefined;
   readonly graceMs: number;
   readonly waitMs: number;
   /** Whether the call waits if this task is `running` elsewhere, or if the lock is `busy` with another task. */
@@ -90,6 +97,8 @@ export type TaskRunResult<T> =
   | (Extract<BeginReply, { state: "succeeded" }> & { readonly waited: boolean })
   | {
       readonly state: "running" | "busy";
-      /** Time until the other run must have ended (`running`), or until this call's turn (`busy`). */
+      /** Time until the other run should have ended (`running`), or until this call's turn (`busy`). */
       readonly retryAfterMs?: number | undefined;
+      /** The occurrence that holds the lock, if its run is overdue. */
+      readonly overdueOccurrence?: string | undefined;
     };

@@ -110,6 +110,8 @@ export interface DecodedTask {
   /** The run's fencing token and lock. */
   readonly fence: number;
   readonly lock: TaskLock;
+  /** Set by the task reader, which checks the lock. */
+  readonly overdue?: true;
   readonly once: OnceDetails;
 }
 
@@ -141,7 +143,7 @@ function decodeTask(fields: readonly Reply[], now: number): DecodedTask | null {
   ] = fields;
   const [resultTypesJson, fingerprint, sharedAttemptField, expiresAtField] = extraFields;
   const knownState = TASK_STATES.find((item) => item === state) ?? "unknown";
-  const isOverdue = knownState === "running" && now >= decodeIntegerField(deadline);
+  const isPastDeadline = knownState === "running" && now >= decodeIntegerField(deadline);
   return {
     runId: `${fence}.${round}`,
     fence: decodeOptionalInteger(fence) ?? 0,
@@ -155,7 +157,7 @@ function decodeTask(fields: readonly Reply[], now: number): DecodedTask | null {
       ...(expiresAtField && { keptUntil: decodeIntegerField(expiresAtField) }),
     },
     record: {
-      state: isOverdue ? "abandoned" : knownState,
+      state: isPastDeadline ? "abandoned" : knownState,
       attempt: decodeOptionalInteger(attempt) ?? 0,
       startedAt: decodeOptionalInteger(startedAt),
       endedAt: knownState === "running" ? null : decodeOptionalInteger(endedAt),

@@ -4,7 +4,8 @@ import { decodeInspect, decodeList } from "../../core/commands/decode-replies.ts
 import { scriptCaller } from "../../core/commands/run-lock-script.ts";
 import { inspectScript } from "../../core/commands/scripts.generated.ts";
 import { isCommandStore } from "../../core/commands/store-without-lua.ts";
-import type { Json, RunOptions, Store } from "../../core/index.ts";
+import type { RunOptions, Store } from "../../core/index.ts";
+import { isOverdue, type LockHolder } from "../overdue-runs.ts";
 import { type DecodedTask, decodeTaskRecords } from "./decode-replies.ts";
 import { chooseLockName, taskKeys } from "./redis-key-names.ts";
 import { lookScript } from "./scripts.generated.ts";
@@ -17,7 +18,7 @@ export const TASKS_PER_SCRIPT = 50;
 /** The state of a run's lock. `kind` is "unused" or missing if the database doesn't know the lock. */
 export interface LockState {
   readonly kind: string | undefined;
-  readonly holders: readonly { readonly fence: number; readonly metadata: Json | undefined }[];
+  readonly holders: readonly LockHolder[];
 }
 
 export interface InspectsLocks {
@@ -82,21 +83,19 @@ export function createTaskReader(
   ): Promise<TaskReadResult> {
     const scriptArgs = [Number(includeResults), Number(withExpiry)];
     const firstReadResult = await readRecords(tasks, scriptArgs, options);
-    const endedRuns = await findEndedRuns(store, namespace, locks, tasks, firstReadResult, options);
-    if (endedRuns.length === 0) return firstReadResult;
+    const lockByRun = await inspectRunLocks(store, namespace, locks, tasks, firstReadResult, options);
+    const hasEndedRun = [...lockByRun].some(([run, lock]) => hasLostLease(run, lock, firstReadResult.now));
     // A run may have finished normally and released its lock since the first read. If so, its outcome is recorded by
     // now, so read again before reporting any run as abandoned.
-    const { now, found } = await readRecords(tasks, scriptArgs, options);
-    const hasRunEnded = (currentRun: DecodedTask, i: number) => {
+    const { now, found } = hasEndedRun ? await readRecords(tasks, scriptArgs, options) : firstReadResult;
+    function withLeaseState(run: DecodedTask | null, i: number): DecodedTask | null {
       const earlierRun = firstReadResult.found[i];
-      return (
-        currentRun.record.state === "running" &&
-        earlierRun &&
-        earlierRun.runId === currentRun.runId &&
-        endedRuns.includes(earlierRun)
-      );
-    };
-    return { now, found: found.map((run, i) => (run && hasRunEnded(run, i) ? asAbandoned(run) : run)) };
+      if (run?.record.state !== "running" || earlierRun?.runId !== run.runId) return run;
+      const lock = lockByRun.get(earlierRun);
+      if (hasLostLease(run, lock, firstReadResult.now)) return asAbandoned(run);
+      return isOverdue(lock?.holders[0], now) ? { ...run, overdue: true } : run;
+    }
+    return { now, found: found.map(withLeaseState) };
   };
 }
 
@@ -132,37 +131,36 @@ export async function inspectLocks(
 }
 
 /**
- * Returns runs that are recorded as running but no longer hold their lock. A killed process records no outcome, so its
- * run could appear active for `lockAtMostForMs`. Its lease expires much sooner, so checking the lock reveals that the
- * run has ended.
+ * A killed process records no outcome, so its run could appear active for `lockAtMostForMs`. Its lease expires much
+ * sooner, so checking the lock reveals that the run has ended.
  */
-async function findEndedRuns(
+function hasLostLease(run: DecodedTask, lock: LockState | undefined, now: number): boolean {
+  // Without permission to read locks, assume a run is active until its deadline.
+  if (!lock) return false;
+  if ((lock.kind ?? "unused") === "unused") return now - (run.record.startedAt ?? now) > LOCK_RETENTION_MS;
+  return lock.holders.every(({ fence }) => fence !== run.fence);
+}
+
+/** Returns the lock of each run that's recorded as running, or `undefined` if it can't be read. */
+async function inspectRunLocks(
   store: Store,
   namespace: string,
   locks: InspectsLocks | undefined,
   tasks: readonly Task[],
   { now, found }: TaskReadResult,
   options: RunOptions,
-): Promise<readonly DecodedTask[]> {
+): Promise<ReadonlyMap<DecodedTask, LockState | undefined>> {
   const runningTasks = found.flatMap((run, i) => {
     const task = tasks[i];
     return task && run?.record.state === "running" ? { run, name: chooseLockName(task, run.lock) } : [];
   });
-  if (runningTasks.length === 0) return [];
-  const hasRunEnded = (runningTask: DecodedTask, lock: LockState | undefined) => {
-    if ((lock?.kind ?? "unused") === "unused")
-      return lock !== undefined && now - (runningTask.record.startedAt ?? now) > LOCK_RETENTION_MS;
-    return lock?.holders.every(({ fence }) => fence !== runningTask.fence);
-  };
+  if (runningTasks.length === 0) return new Map();
   const names = [...new Set(runningTasks.map(({ name }) => name))];
-  // Without permission to read locks, assume a run is active until its deadline.
   const lockStates = await inspectLocks(store, namespace, names, options).catch(() => []);
-  const endedRuns = runningTasks.filter(({ name, run }) => hasRunEnded(run, lockStates[names.indexOf(name)]));
-  if (!locks) return endedRuns.map(({ run }) => run);
-  const isEndConfirmed = await Promise.all(
-    endedRuns.map(async ({ name, run }) =>
-      hasRunEnded(run, await locks.inspect(name).catch(() => undefined)),
-    ),
-  );
-  return endedRuns.flatMap(({ run }, i) => (isEndConfirmed[i] ? run : []));
+  const entries = runningTasks.map(async ({ name, run }) => {
+    const lock = lockStates[names.indexOf(name)];
+    const mayBeElsewhere = locks && hasLostLease(run, lock, now);
+    return [run, mayBeElsewhere ? await locks.inspect(name).catch(() => undefined) : lock] as const;
+  });
+  return new Map(await Promise.all(entries));
 }

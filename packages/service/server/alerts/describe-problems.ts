@@ -37,13 +37,14 @@ export function longWaitAlertKey({ name }: LockSnapshot): string {
 }
 
 export function jobProblem(rule: AlertRule, jobSnapshot: JobSnapshot, now: number): DetectedProblem {
-  const { job, error, lastSucceededAt, startedAt } = jobSnapshot;
+  const { job, state, error, lastSucceededAt, startedAt } = jobSnapshot;
   const lastSuccessText = lastSucceededAt === null ? "never" : `${formatDuration(now - lastSucceededAt)} ago`;
   const errorText = error ? ` (${error})` : "";
+  const overdueText = state === "running" ? "is overdue and still running" : "is overdue";
   const text =
     rule === "failed"
       ? `The job ${job} has failed${errorText}; last success: ${lastSuccessText}.`
-      : `The job ${job} is overdue; last success: ${lastSuccessText}${errorText && `; its latest run failed${errorText}`}.`;
+      : `The job ${job} ${overdueText}; last success: ${lastSuccessText}${errorText && `; its latest run failed${errorText}`}.`;
   const since = lastSucceededAt ?? startedAt ?? 0;
   return { key: jobAlertKey(jobSnapshot), occurrence: since, rule, name: job, since, text };
 }

@@ -22,7 +22,8 @@ const GAUGE_HELP_TEXTS = {
     "0 if the lock gauges are unavailable or may omit some locks or their oldest holders.",
   holdfast_locks_scan_age_seconds:
     "Age of the last full scan. The gauges may omit locks that SDKs have acquired directly since then.",
-  holdfast_jobs_overdue: "Jobs that were due more than a minute ago and have not succeeded since.",
+  holdfast_jobs_overdue:
+    "Jobs that were due more than a minute ago and have not succeeded since, or whose run is overdue.",
   holdfast_jobs_failed: "Jobs that have failed or were abandoned, and have not succeeded since.",
   holdfast_jobs_complete:
     "Whether the job gauges are complete: 0 if they are unavailable or may omit some jobs.",

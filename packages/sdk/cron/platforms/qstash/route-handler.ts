@@ -17,11 +17,8 @@ import { type HonoContext, type IncomingRequest, readIncomingRequest } from "./i
 import { withRetryDelay } from "./retry-after.ts";
 import { findSignatureProblem } from "./verify-signature.ts";
 
-/**
- * The assumed time limit, because most hosts don't report theirs. It's long so that the lock doesn't expire before the
- * handler ends.
- */
-const DEFAULT_TIME_LIMIT_MS = 1_800_000;
+/** The shortest default time limit, and the longest that a message's retries expect another run to take. */
+const USUAL_RUN_MS = 1_800_000;
 /** A free Worker gets 50 subrequests, and waiting must leave most of them to the handler. */
 const MAX_WORKER_WAIT_REQUESTS = 9;
 
@@ -91,9 +88,8 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
 ): (request: Input, ...rest: Rest) => Promise<Response> {
   const platformSettings = {
     maker: "withQStash",
-    limitMs: DEFAULT_TIME_LIMIT_MS,
     enforcesTimeLimit: true,
-    run: { lockAtMostForMs: DEFAULT_TIME_LIMIT_MS },
+    run: { lockAtMostForMs: USUAL_RUN_MS },
   };
   const handleInvocation = createInvocationHandler(
     platformSettings,
@@ -120,16 +116,15 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
         ...(worker && { env: worker.env, waitUntil: worker.waitUntil }),
       },
       run: {
-        ...platformSettings.run,
         job: jobName,
         // Manual runs may have different bodies, so each one is its own occurrence.
         occurrence: request.headers.get("upstash-message-id") || `by hand ${crypto.randomUUID()}`,
-        waitMs: Math.floor(Math.min(MINUTE_MS, (reportedTimeLimit?.ms ?? DEFAULT_TIME_LIMIT_MS) / 2)),
+        waitMs: Math.floor(Math.min(MINUTE_MS, (reportedTimeLimit?.ms ?? USUAL_RUN_MS) / 2)),
         // Turn off retries within this delivery, because its body can only be read once. Setting `attempts` would
         // otherwise turn them on.
         backoff: undefined as never,
       },
-      origin: worker ? { maxWaitRequests: MAX_WORKER_WAIT_REQUESTS } : {},
+      origin: { usualRunMs: USUAL_RUN_MS, ...(worker && { maxWaitRequests: MAX_WORKER_WAIT_REQUESTS }) },
       reportedTimeLimit,
     };
     let handlerPromise: Promise<unknown> | undefined;
@@ -143,7 +138,7 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
     });
     const response = await pendingOutcome.then(
       (outcome) =>
-        answerFor(withRetryDelay(outcome, request.headers, options.lockAtMostForMs ?? DEFAULT_TIME_LIMIT_MS)),
+        answerFor(withRetryDelay(outcome, request.headers, options.lockAtMostForMs ?? USUAL_RUN_MS)),
       (error) => holdfastErrorResponse(jobName, error),
     );
     const result = await handlerPromise;

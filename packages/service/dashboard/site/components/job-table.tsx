@@ -60,7 +60,7 @@ function JobTableRow({ row }: { row: JobRow }) {
 
 type JobStatusFields = Pick<JobRow, "overdue" | "lastSucceededAt" | "state" | "error" | "runs">;
 
-/** If the job is overdue and its latest run didn't fail, shows `missed`, because an old success would be misleading. */
+/** If the job is overdue and its latest run succeeded, shows `missed`, because an old success would be misleading. */
 export function LatestRun({ job }: { job: JobStatusFields }) {
   const latestRun = findLatestRun(job.runs);
   const jobState = stateOfJob(job);

@@ -47,6 +47,7 @@ test.each([
     "abandoned",
     /^a run was interrupted/,
   ],
+  ["as running if its run takes too long", true, "running", null, "running", /^has been running/],
   ["as succeeded, with no problem message", false, "succeeded", null, "succeeded", undefined],
 ] as const)("a job is shown %s (overdue: %s)", (_, overdue, reportedState, error, state, problem) => {
   const job = { overdue, lastSucceededAt: 10, state: reportedState, error };

@@ -51,7 +51,7 @@ function hasFailed(state: RunState | null): boolean {
 }
 
 export function stateOfJob({ overdue, state }: JobStatus): RunState | null {
-  return overdue && !hasFailed(state) ? "missed" : state;
+  return overdue && !hasFailed(state) && state !== "running" ? "missed" : state;
 }
 
 export function hasProblem(job: JobStatus): boolean {
@@ -76,6 +76,7 @@ export function describeProblem(
   const { lastSucceededAt, error } = job;
   if (error) return summarizeError(error);
   const state = stateOfJob(job);
+  if (state === "running") return "has been running for over an hour; check whether it's stuck";
   if (state !== "missed") return state === "failed" ? "a run failed (no message)" : "a run was interrupted";
   return lastSucceededAt === null
     ? "has never succeeded"
