@@ -53,21 +53,20 @@ onEveryEngine("the cron guide's catch-up sample", (f) => {
   it.each([
     ["succeeded", () => otherProcess().cron.run(DIGEST, () => {})],
     ["failed", () => otherProcess().cron.run({ ...DIGEST, throwOnFailure: false }, throwing("bounced"))],
+    [
+      "returned a 503",
+      () =>
+        otherProcess().cron.run(
+          { ...DIGEST, throwOnFailure: false },
+          () => new Response(null, { status: 503 }),
+        ),
+    ],
     ["crashed", () => crashDuring(DIGEST)],
   ])("doesn't repeat a run that %s", async (_, runLatest) => {
     await runLatest();
     await startApp();
     expect(send).not.toHaveBeenCalled();
     expect(logError).not.toHaveBeenCalled();
-  });
-
-  it("repeats a run that returned a 503", async () => {
-    await otherProcess().cron.run(
-      { ...DIGEST, throwOnFailure: false },
-      () => new Response(null, { status: 503 }),
-    );
-    await startApp();
-    expect(send).toHaveBeenCalledOnce();
   });
 
   it("logs the error and leaves the job for a manual rerun if catching up fails", async () => {
