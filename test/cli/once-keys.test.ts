@@ -57,7 +57,9 @@ describe.each([
 
   it("inspect does not show a key with a stored result as free, and prints a response body as text", async () => {
     const key = service.name();
-    await once()(key, () => Response.json({ error: "no such order" }, { status: 404 }));
+    await once()(key, () => Response.json({ error: "no such order" }, { status: 404 }), {
+      remember: () => true,
+    });
     const { out } = await run(["inspect", key, "--result"]);
     expect(out).not.toMatch(/\bfree\b/);
     expect(out).toMatch(/^BODY +\{"error":"no such order"\}$/m);

@@ -16,17 +16,20 @@ interface Navigation {
 const requireInExample = createRequire(new URL("../../../../examples/next/package.json", import.meta.url));
 const next: Navigation = requireInExample("next/navigation");
 
-it.each([
+it.each<[string, () => never, (() => boolean)?]>([
   ["redirect()", () => next.redirect("/orders/1")],
   ["redirect() in a Server Action", () => next.redirect("/orders?ids=1;2", "push")],
   ["permanentRedirect()", () => next.permanentRedirect("https://example.com/")],
-  ["notFound()", () => next.notFound()],
-])("once() treats %s as a success and replays it as an error that Next.js recognizes", async (_, end) => {
-  const once = createOnce({ store: memoryStore() });
-  const action = vi.fn(end);
-  const call = () => once("order", action).catch((error: unknown) => error);
-  const [first, again] = [await call(), await call()];
-  expect(action).toHaveBeenCalledOnce();
-  expect(again).toEqual(first);
-  expect(() => next.unstable_rethrow(again)).toThrow();
-});
+  ["a remembered notFound()", () => next.notFound(), () => true],
+])(
+  "once() treats %s as a success and replays it as an error that Next.js recognizes",
+  async (_, end, remember = () => false) => {
+    const once = createOnce({ store: memoryStore() });
+    const action = vi.fn(end);
+    const call = () => once("order", action, { remember }).catch((error: unknown) => error);
+    const [first, again] = [await call(), await call()];
+    expect(action).toHaveBeenCalledOnce();
+    expect(again).toEqual(first);
+    expect(() => next.unstable_rethrow(again)).toThrow();
+  },
+);

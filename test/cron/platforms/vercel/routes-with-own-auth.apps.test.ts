@@ -73,19 +73,19 @@ it.each([409, 429, 503])(
   },
 );
 
-it("withVercelCron doesn't count a 429 set on the framework's response object against attempts", async () => {
+it("withVercelCron counts a 429 set on the framework's response object against attempts", async () => {
   const statuses = [429, 200];
   const handler = (event: { req: Request; res: { status?: number } }) => {
     event.res.status = statuses.shift() ?? 500;
   };
   const route = withVercelCron("job", handler, { ...options, attempts: 1 });
   for (let i = 0; i < 2; i++) await route({ req: delivery(), res: {} });
-  expect(await states()).toEqual(["failed", "succeeded"]);
+  expect(await states()).toEqual(["failed", "skipped"]);
 });
 
-it("withVercelCron records a run as succeeded if the handler returns 404", async () => {
+it("withVercelCron records a run as failed if the handler returns 404", async () => {
   await withVercelCron("job", () => new Response("no subscribers", { status: 404 }), options)(delivery());
-  expect(await states()).toEqual(["succeeded"]);
+  expect(await states()).toEqual(["failed"]);
 });
 
 describe.each([
