@@ -8,8 +8,6 @@ const store = memoryStore();
 
 describe.each<[string, (name: string) => Promise<unknown>]>([
   ["once", (key) => createOnce({ store })(key, vi.fn())],
-  ["once.peek", (key) => createOnce({ store }).peek(key)],
-  ["once.forget", (key) => createOnce({ store }).forget(key)],
   ["isFirst", (key) => isFirst(key, { store, forMs: 1000 })],
   ["cron.run", (job) => createCron({ store }).run({ job, occurrence: "a" }, vi.fn())],
 ])("%s", (_, use) => {
@@ -41,4 +39,9 @@ describe.each<[string, (name: string) => Promise<unknown>]>([
   ])("accepts %s", async (name) => {
     await expect(use(name)).resolves.toBeDefined();
   });
+});
+
+it("once.peek and once.forget accept such a key, because an earlier version may have stored it", async () => {
+  const once = createOnce({ store });
+  expect([await once.peek("page:null"), await once.forget("page:null")]).toEqual([{ state: "free" }, true]);
 });
