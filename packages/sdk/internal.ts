@@ -63,7 +63,6 @@ export { allowedDelayMs } from "./cron/status/lateness-rules.ts";
 export { possibleOnceKeys } from "./http/derive-once-key.ts";
 export { type ExplainedKey, explainKey, type ReadableResult } from "./http/explain-idempotency-key.ts";
 export { bufferBody } from "./http/hono/buffer-request-body.ts";
-export { getMatchedRouterEntries } from "./http/hono/tracking/matched-route-entries.ts";
 export { mayBeRequestKey, summarizeResponse } from "./http/response-summary.ts";
 export { replayResponse, type StoredResponse } from "./http/stored-response.ts";
 export {

@@ -1,10 +1,20 @@
 import { invalid } from "../core/errors.ts";
+import { DEFAULT_NAMESPACE } from "../core/store/env-vars.ts";
 import { hashParts } from "./hash-parts.ts";
 import { parseIdempotencyKey } from "./validate-key-and-caller.ts";
 
 /** Only the hash is stored, because `caller` may contain a bearer token. */
 export function hashCallerAndKey(caller: string | number, key: string): Promise<string> {
   return hashParts([caller, key]);
+}
+
+/** 128 bits. Some providers limit keys to 36 characters. */
+const SCOPED_KEY_LENGTH = 32;
+
+/** Apps in different namespaces may share a provider account, where equal keys would be one payment. */
+export async function scopedKeyOf(callerKeyHash: string, namespace = DEFAULT_NAMESPACE): Promise<string> {
+  const hash = namespace === DEFAULT_NAMESPACE ? callerKeyHash : await hashParts([namespace, callerKeyHash]);
+  return hash.slice(0, SCOPED_KEY_LENGTH);
 }
 
 /** @param nestingDepth - Number of outer wrappers with the same key. */
@@ -17,7 +27,7 @@ export function onceKeyOf(callerKeyHash: string, nestingDepth: number): string {
  * `once.forget`. The key is a hash, so it's safe to log. A wrapper nested in another with the same key appends
  * `:inner`. Performs no I/O.
  *
- * @param caller - The `scope` option's result, or else the full `Authorization` header.
+ * @param caller - The `scope` option's result.
  * @param key - The `key` option's result, or else the unquoted `Idempotency-Key` header.
  * @throws HoldfastError `invalid-argument` if either argument is empty or isn't a string or number.
  * @example

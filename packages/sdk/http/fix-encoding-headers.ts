@@ -1,4 +1,3 @@
-import { copyResponse } from "../core/calls/copy-response.ts";
 import { mayBeDecoded, partsToCopy } from "../core/calls/detect-decompressed-body.ts";
 import { isResponse } from "../runs/results/classify-response.ts";
 import { cloneAndRetain } from "../runs/results/clone-request-or-response.ts";
@@ -15,5 +14,5 @@ export async function fixEncodingHeaders(response: Response, signal: AbortSignal
   const { body, head } = await partsToCopy(response, clonedBody, signal);
   // Cancel the clone, or it would buffer everything read from the original.
   body.cancel().catch(() => {});
-  return head === response ? response : copyResponse(response, { body: response.body, head });
+  return head === response ? response : new Response(response.body, head);
 }

@@ -1,43 +1,89 @@
+import { warnOnce } from "../core/warn-once.ts";
 import type { OnceRun } from "../once/outcome-types.ts";
 import type { IdempotentRun } from "./idempotent-handler-context.ts";
-import { type ShouldStoreResponse, shouldReleaseKey } from "./response-storage-rules.ts";
+import type { RefusalCode } from "./problem-details.ts";
+import {
+  interruptedOutcome,
+  type OutcomeToStore,
+  type ShouldStoreResponse,
+  shouldReleaseKey,
+} from "./response-storage-rules.ts";
+
+// Once a handler starts, its key is used. This file holds every exception, except for the `remember` option.
 
 export interface Claim {
   readonly wrapper: object;
-  /** The function that identified the caller, or `undefined` for the Authorization header. */
+  /** The function that identified the caller. */
   readonly scope: unknown;
   readonly caller: string | number;
   readonly key: string;
   /** The `once` key. */
   readonly name: string;
-  /** The `remember` functions of this wrapper and its outer wrappers. */
-  readonly rememberFns: readonly ShouldStoreResponse[];
   readonly outer: GrantedKeyClaim | undefined;
 }
 
 /** A granted claim, whose handler runs. */
 export interface GrantedKeyClaim extends Claim {
   readonly run: OnceRun;
-  /** Whether the wrapper has responded, in which case outer code may have resumed. */
-  readonly hasResponded: () => boolean;
-  /** Whether a separately wrapped handler, one that doesn't enclose this one, has also run for this request. */
-  readonly hasSibling: boolean;
-  /** The `remember` functions of inner wrappers that deferred to this one. */
-  readonly joined: ShouldStoreResponse[];
-  /** Set if an inner wrapper took over. */
-  isSuperseded?: true;
-  /** Set if no response can release the key. */
-  isCommitted?: true;
-  /** Set once the response is classified. `reusable` means the key is released or available to a corrected request. */
-  keyState?: "used" | "reusable";
+  /** The `remember` functions of this wrapper and of inner wrappers that deferred to it. */
+  readonly rememberFns: ShouldStoreResponse[];
+  /** Set by `release()`, or when an inner wrapper takes over. */
+  isReleased?: true;
+  /** What an inner wrapper, such as `lockRoute`, reported about the work that it guards. */
+  innerWork?: "started" | "refused" | "interrupted";
+  /** Set once the outcome has been chosen. */
+  hasEnded?: true;
 }
 
-export function combineRememberFns(rememberFns: readonly ShouldStoreResponse[]): {
-  readonly remember: ShouldStoreResponse;
-} {
+/** Returns the claim and those that enclose it, except for any that have ended. The innermost comes first. */
+export function activeKeyClaims(keyClaim: GrantedKeyClaim | undefined): GrantedKeyClaim[] {
+  if (!keyClaim) return [];
+  return [...(keyClaim.hasEnded ? [] : [keyClaim]), ...activeKeyClaims(keyClaim.outer)];
+}
+
+/** Frees the key in every wrapper, since an outer one would otherwise keep the retry from reaching the handler. */
+export function releaseKeyClaims(keyClaim: GrantedKeyClaim | undefined): void {
+  for (const activeClaim of activeKeyClaims(keyClaim)) activeClaim.isReleased = true;
+}
+
+/** Implements `run.release()`. Doesn't throw, because a late call often comes from an event listener. */
+export function release(keyClaim: GrantedKeyClaim): void {
+  if (!keyClaim.isReleased && activeKeyClaims(keyClaim).length === 0)
+    warnOnce(
+      "release() came after the response, so the idempotency key stays used. Call it before you respond.",
+    );
+  releaseKeyClaims(keyClaim);
+}
+
+/** Problems that can follow the start of the work. All others are refusals. */
+const CODES_AFTER_START: readonly RefusalCode[] = ["lost", "timeout", "answer-not-kept"];
+
+/** Tells the enclosing wrappers that an inner one has started its work, or that it has responded with a problem. */
+export function reportInnerWork(
+  keyClaim: GrantedKeyClaim | undefined,
+  report: "started" | "refused" | RefusalCode,
+): void {
+  const wasInterrupted = CODES_AFTER_START.some((code) => code === report);
+  for (const activeClaim of activeKeyClaims(keyClaim))
+    if (activeClaim.innerWork !== "interrupted")
+      activeClaim.innerWork = wasInterrupted ? "interrupted" : report === "started" ? "started" : "refused";
+}
+
+/** A response is stored if any of the claim's wrappers would store it. */
+export function rulesOf({ rememberFns }: GrantedKeyClaim): { readonly remember: ShouldStoreResponse } {
   return {
     remember: (response) => rememberFns.some((remember) => !shouldReleaseKey(response, { remember })),
   };
+}
+
+/** Returns what to store for the key, or `undefined` to free it. */
+export function endKeyClaim(keyClaim: GrantedKeyClaim, outcome: OutcomeToStore): OutcomeToStore {
+  keyClaim.hasEnded = true;
+  if (keyClaim.isReleased) return undefined;
+  if (keyClaim.innerWork === "interrupted") return interruptedOutcome(rulesOf(keyClaim));
+  // A success means that some code caught the refusal and went on without the inner wrapper.
+  if (keyClaim.innerWork === "refused" && outcome && outcome.status >= 400) return undefined;
+  return outcome;
 }
 
 const keyClaimsByRun = /* @__PURE__ */ new WeakMap<IdempotentRun, GrantedKeyClaim>();

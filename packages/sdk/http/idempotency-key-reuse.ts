@@ -1,66 +1,55 @@
 import { hasCode } from "../core/errors.ts";
 import type { Once } from "../once/create-once.ts";
-import type { OnceCall, OnceOptions } from "../once/options.ts";
-import { isCorrectableStatus } from "../runs/results/classify-response.ts";
+import type { OnceCall } from "../once/options.ts";
+import type { RequestFingerprints } from "./request-fingerprint.ts";
 import type { StoredResponse } from "./stored-response.ts";
 
-// Handles a key reused with a different request. That's a client error, unless the stored response (such as a 400)
-// asked the client to correct its request.
-
-type MaybeStoredResponse = StoredResponse | undefined;
+// A key's fingerprint can differ from a request's even though a response was stored for that request.
 
 /**
- * Returns the response stored earlier for this same request, if there is one. Otherwise, checks whether the key's
- * current response allows a corrected request, and releases the key if so. Several corrected requests may then race for
- * the key, but `once` runs only one of them.
+ * Returns the response stored for this request under another fingerprint, if there is one.
  *
- * @param fingerprint - The request's canonical fingerprint.
+ * @param fingerprint - The request's canonical fingerprint, which ignores how its content type is spelled.
  */
-export async function findResponseOrReleaseKey(
+export async function findEarlierResponse(
   once: OnceCall,
   onceKey: string,
   fingerprint: string,
-  options: Pick<OnceOptions, "keepForMs" | "maxResultLength" | "signal">,
-): Promise<MaybeStoredResponse> {
-  if (!supportsPeekAndForget(once)) return undefined;
+): Promise<StoredResponse | undefined> {
+  // The `once` option may return a custom function.
+  if (!("peek" in once)) return undefined;
   try {
-    const currentResponse = await peekResponse(once, onceKey);
+    const currentResponse = await peekResponse(once as Once, onceKey);
     if (currentResponse?.fingerprint === fingerprint) return currentResponse;
-    const supersededResponse = await peekResponse(once, `${onceKey}:${fingerprint}`);
-    if (supersededResponse || !allowsCorrectedRequest(currentResponse)) return supersededResponse;
-    // Before releasing the key, save a copy of the current response under the original request's fingerprint, so that
-    // request can still be replayed. For example, a client that retries after a 308 starts at the old URL and needs the
-    // redirect again.
-    await once(`${onceKey}:${currentResponse.fingerprint}`, () => currentResponse, options);
-    // Keep any response a corrected request stored in the meantime.
-    const isStillCurrent = (storedResponse: MaybeStoredResponse) =>
-      allowsCorrectedRequest(storedResponse) && storedResponse.fingerprint === currentResponse.fingerprint;
-    await once.forget(onceKey, { onlyIf: isStillCurrent });
+    // In a89e7559's format, a second request can take a key after a 400 or a 308. The first response moves here.
+    return await peekResponse(once as Once, `${onceKey}:${fingerprint}`);
   } catch (error) {
-    // The lock service is outdated, or the API key lacks read permission. The key stays used.
-    if (!hasCode(error, "refused", "unauthorized")) throw error;
+    // The lock service is outdated, or the API key lacks read permission.
+    if (hasCode(error, "refused", "unauthorized")) return undefined;
+    throw error;
   }
-  return undefined;
 }
 
-/** The `once` option may return a custom function that lacks `peek` and `forget`. */
-function supportsPeekAndForget(once: OnceCall): once is Once {
-  return "peek" in once && "forget" in once;
+async function peekResponse(once: Once, onceKey: string): Promise<StoredResponse | undefined> {
+  const keyState = await once.peek<StoredResponse>(onceKey);
+  return keyState.state === "remembered" && !keyState.resultDropped ? keyState.result : undefined;
 }
 
-async function peekResponse(once: Once, onceKey: string): Promise<MaybeStoredResponse> {
-  const keyState = await once.peek<MaybeStoredResponse>(onceKey);
-  return keyState.state === "remembered" ? keyState.result : undefined;
+/** Statuses with which a89e7559's format lets a different request take the key, if the response has a fingerprint. */
+const CORRECTABLE_STATUSES = [307, 308, 400, 422];
+
+/** Adds the canonical fingerprint, unless that would let a server that still runs ad821b55 reuse the key. */
+export function withFingerprint(response: StoredResponse, fingerprint: string): StoredResponse {
+  return CORRECTABLE_STATUSES.includes(response.status) ? response : { ...response, fingerprint };
 }
 
-export function allowsCorrectedRequest(
-  storedResponse: MaybeStoredResponse,
-): storedResponse is StoredResponse {
-  // The fingerprint is left out when work may have been done. It's also missing from formats that don't record
-  // whether a redirect was thrown.
-  if (storedResponse?.fingerprint === undefined) return false;
-  if (storedResponse.thrown && storedResponse.status < 400) return false;
-  // The handler may still be writing a stream.
-  if ("notKept" in storedResponse && storedResponse.notKept === "streamed") return false;
-  return isCorrectableStatus(storedResponse.status);
+/**
+ * In 9f9c896a's format, a key keeps the fingerprint of a rejected request even after another request has reused the
+ * key. The second request's fingerprint is embedded in the stored response, as `request`.
+ */
+export function embedsOtherFingerprint(
+  storedResponse: StoredResponse & { readonly request?: string },
+  fingerprints: RequestFingerprints,
+): boolean {
+  return storedResponse.request !== undefined && !fingerprints.exact.includes(storedResponse.request);
 }

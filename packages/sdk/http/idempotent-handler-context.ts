@@ -5,29 +5,30 @@ export interface IdempotentRun extends OnceRun {
   /** The key as sent by the client. Different callers may send the same key. */
   readonly key: string;
   /**
-   * A 32-digit hexadecimal hash of the caller and key. It's stable across retries and differs between callers. Pass it
-   * to providers that accept an idempotency key.
+   * A 32-digit hexadecimal hash of the caller, the key, and any namespace other than the default. It's stable across
+   * retries and differs between callers. Pass it to providers that accept an idempotency key.
    */
   readonly scopedKey: string;
   /**
-   * Marks the work as started. Call it before the first step that must not be repeated, such as a charge. After that,
-   * the handler can't run again for this key. No status, error, timeout, inner wrapper, or corrected request changes
-   * that. Sends no request and can be called multiple times.
+   * Says that nothing happened, such as after a validation error or a rate limit. The response isn't stored, and the
+   * next request with this key runs the handler, even if its body differs. Call it before you respond. It sends no
+   * request: the key is freed when the response is complete.
    *
-   * @throws HoldfastError `lost` if the key is no longer held, such as after a timeout released it. `invalid-argument`
-   * if the `remember` option allows reruns after a crash, or if the request is passed to multiple wrapped handlers that
-   * aren't nested.
+   * @example
+   * ```ts
+   * idempotentRun(request)?.release();
+   * ```
    */
-  commit(): void;
+  release(): void;
 }
 
 const runsByRequest = /* @__PURE__ */ new WeakMap<object, IdempotentRun>();
 
 /**
- * Returns a request's run, since wrapped handlers don't receive it as an argument. The run provides `commit()`, a
+ * Returns a request's run, since wrapped handlers don't receive it as an argument. The run provides `release()`, a
  * `scopedKey`, a `signal` that aborts if the lease is lost, and a `fence` for guarded writes.
  *
- * @param request - The request object the handler received.
+ * @param request - The request or event that the handler received.
  * @returns `undefined` if the request has no key.
  */
 export function idempotentRun(request: object): IdempotentRun | undefined {

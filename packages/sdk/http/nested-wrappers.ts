@@ -1,25 +1,13 @@
 import { isResponse } from "../runs/results/classify-response.ts";
 import { onceKeyOf } from "./derive-once-key.ts";
-import { type Claim, type GrantedKeyClaim, getKeyClaim } from "./idempotency-key-claim.ts";
-import { idempotentRun } from "./idempotent-handler-context.ts";
+import { activeKeyClaims, type GrantedKeyClaim, reportInnerWork } from "./idempotency-key-claim.ts";
 import type { RequestHead } from "./request-head-and-body.ts";
 import { allowsRerunIfInterrupted, type ShouldStoreResponse } from "./response-storage-rules.ts";
 import { INTERRUPTED_RESPONSE, replayResponse } from "./stored-response.ts";
 
-// An app and its route can both be wrapped. Normally the innermost wrapper stores and replays the response, and outer
-// wrappers store nothing. If an outer wrapper replayed the response, the inner wrapper wouldn't run, and its scope may
-// tell apart callers that the outer scope treats as one.
-//
-// The exception is when both wrappers have the same scope and key: then the outer wrapper handles the key. In both
-// cases, the key is kept if any wrapper's `remember` would keep it.
-
-export function withOuterKeyClaims(keyClaim: GrantedKeyClaim | undefined): GrantedKeyClaim[] {
-  return keyClaim ? [keyClaim, ...withOuterKeyClaims(keyClaim.outer)] : [];
-}
-
-export function supersedeKeyClaims(keyClaim: GrantedKeyClaim | undefined): void {
-  for (const enclosingClaim of withOuterKeyClaims(keyClaim)) enclosingClaim.isSuperseded = true;
-}
+// An app and its route can both be wrapped. If they share a `scope` function, the outer wrapper stores and replays the
+// response. Otherwise, the inner one takes over and the outer one stores nothing, because the inner scope may tell apart
+// callers that the outer scope treats as one.
 
 /**
  * Makes an inner wrapper defer to the outer wrapper. Used when both have the same scope and key.
@@ -32,9 +20,9 @@ export async function deferToOuter(
   remember: ShouldStoreResponse,
   request: RequestHead,
 ): Promise<Response | "unguarded"> {
-  outerKeyClaim.joined.push(remember);
+  outerKeyClaim.rememberFns.push(remember);
   if (!outerKeyClaim.run.interrupted || allowsRerunIfInterrupted({ remember })) return "unguarded";
-  outerKeyClaim.isCommitted = true;
+  reportInnerWork(outerKeyClaim, "answer-not-kept");
   return replayResponse(INTERRUPTED_RESPONSE, request);
 }
 
@@ -47,22 +35,10 @@ export function nestedOnceKey(
   key: string,
   outerKeyClaim: GrantedKeyClaim | undefined,
 ): string {
-  const nestingDepth = withOuterKeyClaims(outerKeyClaim).filter(
+  const enclosingClaims = activeKeyClaims(outerKeyClaim).filter(
     (enclosingClaim) => enclosingClaim.key === key,
-  ).length;
-  return onceKeyOf(callerKeyHash, nestingDepth);
-}
-
-/**
- * Whether this request object was also passed to a sibling wrapper, meaning one that doesn't enclose this wrapper.
- * Earlier runs don't count once they have all ended, so a request object can be reused.
- */
-export function hasSiblingWrapper({ outer }: Claim, request: RequestHead): boolean {
-  const enclosingClaims = withOuterKeyClaims(outer);
-  const otherClaims = withOuterKeyClaims(getKeyClaim(idempotentRun(request))).filter(
-    (keyClaim) => !enclosingClaims.includes(keyClaim),
   );
-  return enclosingClaims.some(({ keyState }) => keyState) || otherClaims.some(({ keyState }) => !keyState);
+  return onceKeyOf(callerKeyHash, enclosingClaims.length);
 }
 
 // A handler may pass a copied or new request to an inner wrapper. The outer wrapper can't detect that from its own

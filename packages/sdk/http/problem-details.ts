@@ -112,14 +112,10 @@ export function toHttpProblem(error: unknown, busyCode: "in-progress" | "held"):
   return new Problem("unavailable", "The lock store could not be reached in time.", retryExtras);
 }
 
-/**
- * Returns an empty response, with nginx's 499 status, if the client disconnected while waiting. Its Retry-After tells an
- * outer wrapper, such as `idempotent(app.fetch)`, that nothing was done.
- */
+/** Returns an empty response, with nginx's 499 status, if the client disconnected while waiting. */
 export function responseIfDisconnected(
   { signal }: Pick<Request, "signal">,
   error: unknown,
 ): Response | undefined {
-  if (!signal.aborted || error !== signal.reason) return undefined;
-  return new Response(null, { status: 499, headers: { "retry-after": String(MIN_RETRY_AFTER_S) } });
+  return signal.aborted && error === signal.reason ? new Response(null, { status: 499 }) : undefined;
 }

@@ -12,7 +12,7 @@ export interface RequestFingerprints {
 export async function computeFingerprints(
   request: RequestHead,
   headerNames: readonly string[],
-  { bytes, fields }: RequestBody,
+  { bytes, fields, partial }: RequestBody,
 ): Promise<RequestFingerprints> {
   const { pathname, search } = new URL(request.url);
   const methodAndPath = [request.method, pathname + search];
@@ -30,11 +30,11 @@ export async function computeFingerprints(
   const canonical = normalizedValues.every((value, i) => value === rawHeaderValues[i])
     ? exactHash
     : await computeHash(normalizedValues);
+  const exact = [exactHash];
   // b1fa972's format identifies a form by its bytes, so a stored response may have that fingerprint.
-  return {
-    exact: fields && bytes.length > 0 ? [exactHash, await hashBytes(rawHeaderValues)] : [exactHash],
-    canonical,
-  };
+  if (fields && bytes.length > 0) exact.push(await hashBytes(rawHeaderValues));
+  if (partial) exact.push(...(await computeFingerprints(request, headerNames, partial)).exact);
+  return { exact, canonical };
 }
 
 type HeaderValues = readonly (string | null)[];

@@ -17,6 +17,8 @@ export interface RequestHead {
 export interface RequestBody {
   readonly bytes: Bytes;
   readonly fields?: readonly unknown[];
+  /** The same body in a89e7559's format, if that differs. It leaves out some contents, such as files on disk. */
+  readonly partial?: RequestBody;
 }
 
 /** Maximum request body sizes, in bytes. */

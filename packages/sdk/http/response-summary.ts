@@ -10,8 +10,8 @@ export interface ResponseSummary {
 }
 
 /**
- * Whether the key contains one produced by `onceKeyOf`. The pattern isn't anchored, because nested wrappers, corrected
- * requests, and custom `once` functions can all add text to that key.
+ * Whether the key contains one produced by `onceKeyOf`. The pattern isn't anchored, because nested wrappers, older
+ * formats, and custom `once` functions can all add text to that key.
  */
 export function mayBeRequestKey(key: string): boolean {
   return /http:[0-9a-f]{64}/.test(key);

@@ -3,19 +3,19 @@ import type { RunInBackground } from "../core/background-work.ts";
 import { hasCode } from "../core/errors.ts";
 import { withResolvers } from "../core/promise-with-resolvers.ts";
 import type { OnceCall } from "../once/options.ts";
-import type { OnceOutcome, OnceRun } from "../once/outcome-types.ts";
-import { commit, finalizeKeyClaim, shouldStoreResponse } from "./commit-or-release-key.ts";
-import { embedsOtherFingerprint } from "./embedded-fingerprint.ts";
+import type { OnceRun } from "../once/outcome-types.ts";
 import {
   attachKeyClaim,
   type Claim,
-  combineRememberFns,
+  endKeyClaim,
   type GrantedKeyClaim,
+  release,
+  reportInnerWork,
+  rulesOf,
 } from "./idempotency-key-claim.ts";
-import { findResponseOrReleaseKey } from "./idempotency-key-reuse.ts";
+import { embedsOtherFingerprint, findEarlierResponse, withFingerprint } from "./idempotency-key-reuse.ts";
 import type { CheckedOptions } from "./idempotency-options.ts";
 import type { IdempotentRun } from "./idempotent-handler-context.ts";
-import { hasSiblingWrapper } from "./nested-wrappers.ts";
 import { Problem, responseIfDisconnected, toHttpProblem } from "./problem-details.ts";
 import type { RequestFingerprints } from "./request-fingerprint.ts";
 import type { RequestHead } from "./request-head-and-body.ts";
@@ -50,8 +50,6 @@ export interface TrackedHandler {
   readonly responseDue: Promise<unknown>;
   /** Called if the client gets a problem response instead of the handler's. */
   abandon(): void;
-  /** Called once the verdict has been stored, or that has failed. */
-  readonly onStored?: () => void;
 }
 
 /**
@@ -62,8 +60,7 @@ export type HandleResult = Response | "answered";
 
 interface RequestIdentity {
   readonly claim: Claim;
-  /** Hash of the caller and request key. */
-  readonly hash: string;
+  readonly scopedKey: string;
   readonly fingerprints: RequestFingerprints;
 }
 
@@ -76,51 +73,34 @@ interface HandleOnceDependencies {
 /** Thrown inside `once` to release the key. Operators see its message as the key's last error. */
 class NothingDone extends Error {}
 
-/** 128 bits. Some providers limit keys to 36 characters. */
-const SCOPED_KEY_LENGTH = 32;
-
 /** @throws Problem to send to the client. */
 export async function handleOnce(
   requestIdentity: RequestIdentity,
   handler: RequestHandler,
   { once, background, settings }: HandleOnceDependencies,
 ): Promise<HandleResult> {
-  const { claim, hash, fingerprints } = requestIdentity;
+  const { claim, scopedKey, fingerprints } = requestIdentity;
   // A disconnect cancels a wait, but not a run that has started.
   const waitCancellation = combineSignals(handler.request.signal);
   const handlerStarted = withResolvers<TrackedHandler>();
-  let hasReturned = false;
-  const hasResponded = () => hasReturned || Boolean(handler.hasResponded?.());
 
   async function runHandler(run: OnceRun): Promise<StoredResponse> {
     waitCancellation.stop();
-    if (run.interrupted && !allowsRerunIfInterrupted(combineRememberFns(claim.rememberFns)))
-      return INTERRUPTED_RESPONSE;
-    // An upstream timeout already responded, so release the key for the client's retry.
-    if (hasResponded()) throw new NothingDone("a response was sent before the handler started.");
-    const grantedClaim: GrantedKeyClaim = {
-      ...claim,
-      run,
-      hasResponded,
-      hasSibling: hasSiblingWrapper(claim, handler.request),
-      joined: [],
-    };
-    const scopedKey = hash.slice(0, SCOPED_KEY_LENGTH);
-    const keyedRun = { ...run, key: claim.key, scopedKey, commit: () => commit(grantedClaim) };
+    if (run.interrupted && !allowsRerunIfInterrupted(settings)) return INTERRUPTED_RESPONSE;
+    // An upstream timeout already responded, so free the key for the client's retry.
+    if (handler.hasResponded?.()) {
+      reportInnerWork(claim.outer, "refused");
+      throw new NothingDone("a response was sent before the handler started.");
+    }
+    const grantedClaim: GrantedKeyClaim = { ...claim, run, rememberFns: [settings.remember] };
+    const keyedRun = { ...run, key: claim.key, scopedKey, release: () => release(grantedClaim) };
     attachKeyClaim(keyedRun, grantedClaim);
-    const trackedHandler = handler.start(
-      keyedRun,
-      { ...settings, remember: (response) => shouldStoreResponse(grantedClaim, response) },
-      grantedClaim,
-    );
+    reportInnerWork(claim.outer, "started");
+    const trackedHandler = handler.start(keyedRun, { ...settings, ...rulesOf(grantedClaim) }, grantedClaim);
     handlerStarted.resolve(trackedHandler);
-    const storedResponse = finalizeKeyClaim(
-      grantedClaim,
-      await trackedHandler.verdict,
-      fingerprints.canonical,
-    );
-    if (!storedResponse) throw new NothingDone("the handler produced no response to store.");
-    return storedResponse;
+    const storedResponse = endKeyClaim(grantedClaim, await trackedHandler.verdict);
+    if (!storedResponse) throw new NothingDone("the key was released.");
+    return withFingerprint(storedResponse, fingerprints.canonical);
   }
 
   const onceOutcome = callOnce(once, requestIdentity, runHandler, settings, waitCancellation.signal).finally(
@@ -129,24 +109,18 @@ export async function handleOnce(
   // Keep the process alive until the result is stored for retries, because the handler may outlive the response.
   background(onceOutcome, { endsWithCall: true });
 
-  let handlerOrOutcome: TrackedHandler | OnceOutcome<StoredResponse>;
+  let handlerOrOutcome: TrackedHandler | StoredResponse;
   try {
     handlerOrOutcome = await Promise.race([handlerStarted.promise, onceOutcome]);
   } catch (error) {
     if (error instanceof NothingDone) return "answered";
     const response = responseIfDisconnected(handler.request, error);
-    if (response) return response;
-    throw toHttpProblem(error, "in-progress");
+    if (!response) throw toHttpProblem(error, "in-progress");
+    reportInnerWork(claim.outer, "refused");
+    return response;
   }
-  if (!("verdict" in handlerOrOutcome))
-    return replayResponse(
-      handlerOrOutcome.resultDropped ? TOO_LARGE_RESPONSE : handlerOrOutcome.result,
-      handler.request,
-    );
-  if (handlerOrOutcome.onStored) void onceOutcome.then(handlerOrOutcome.onStored, handlerOrOutcome.onStored);
-  await awaitResponse(handlerOrOutcome, onceOutcome, settings.timeoutMs).finally(() => {
-    hasReturned = true;
-  });
+  if (!("verdict" in handlerOrOutcome)) return replayResponse(handlerOrOutcome, handler.request);
+  await awaitResponse(handlerOrOutcome, onceOutcome, settings.timeoutMs);
   return "answered";
 }
 
@@ -180,33 +154,23 @@ async function callOnce(
   runHandler: (run: OnceRun) => Promise<StoredResponse>,
   settings: CheckedOptions,
   signal: AbortSignal,
-): Promise<OnceOutcome<StoredResponse>> {
-  const { times, maxAnswerBytes } = settings;
-  const storeOptions = {
-    keepForMs: times.keepForMs,
-    maxResultLength: maxStoredLength(maxAnswerBytes),
+): Promise<StoredResponse> {
+  const onceOptions = {
+    ...settings.times,
+    maxResultLength: maxStoredLength(settings.maxAnswerBytes),
     signal,
   };
-
-  async function callUnlessKeyReused(): Promise<OnceOutcome<StoredResponse> | undefined> {
-    for (const fingerprint of fingerprints.exact) {
-      try {
-        const onceOutcome = await once(name, runHandler, { ...times, ...storeOptions, fingerprint });
-        if (!embedsOtherFingerprint(onceOutcome.result, fingerprints)) return onceOutcome;
-      } catch (error) {
-        if (!hasCode(error, "kind-mismatch")) throw error;
-      }
+  for (const fingerprint of fingerprints.exact) {
+    try {
+      const outcome = await once(name, runHandler, { ...onceOptions, fingerprint });
+      if (outcome.resultDropped) return TOO_LARGE_RESPONSE;
+      if (!embedsOtherFingerprint(outcome.result, fingerprints)) return outcome.result;
+    } catch (error) {
+      if (!hasCode(error, "kind-mismatch")) throw error;
     }
-    return undefined;
   }
-
-  const firstOutcome = await callUnlessKeyReused();
-  if (firstOutcome) return firstOutcome;
-  const earlierResponse = await findResponseOrReleaseKey(once, name, fingerprints.canonical, storeOptions);
-  if (earlierResponse) return { outcome: "remembered", result: earlierResponse };
-  // Try again, because `findResponseOrReleaseKey` may have released the key, either here or for a duplicate request.
-  const retryOutcome = await callUnlessKeyReused();
-  if (retryOutcome) return retryOutcome;
+  const earlierResponse = await findEarlierResponse(once, name, fingerprints.canonical);
+  if (earlierResponse) return earlierResponse;
   throw keyReusedProblem(settings);
 }
 

@@ -1,23 +1,25 @@
 import { createBackgroundRunner } from "../core/background-work.ts";
 import { invalid } from "../core/errors.ts";
-import { createOnceFor } from "../once/create-once.ts";
+import { createOnceFor, namespaceOf } from "../once/create-once.ts";
 import type { OnceCall } from "../once/options.ts";
 import { createClientResolver, type PlatformContext } from "./client-for-request.ts";
-import { hashCallerAndKey } from "./derive-once-key.ts";
-import { type GrantedKeyClaim, getKeyClaim } from "./idempotency-key-claim.ts";
+import { hashCallerAndKey, scopedKeyOf } from "./derive-once-key.ts";
+import {
+  activeKeyClaims,
+  type Claim,
+  type GrantedKeyClaim,
+  getKeyClaim,
+  releaseKeyClaims,
+  reportInnerWork,
+} from "./idempotency-key-claim.ts";
 import { checkOptions, type IdempotentOptions } from "./idempotency-options.ts";
 import { type IdempotentRun, idempotentRun } from "./idempotent-handler-context.ts";
-import { deferToOuter, nestedOnceKey, supersedeKeyClaims, withOuterKeyClaims } from "./nested-wrappers.ts";
+import { deferToOuter, nestedOnceKey } from "./nested-wrappers.ts";
 import { Problem } from "./problem-details.ts";
 import { computeFingerprints } from "./request-fingerprint.ts";
 import { type BodyLimits, declaresBody, type RequestBody } from "./request-head-and-body.ts";
 import { type HandleResult, handleOnce, type RequestHandler } from "./run-handler-or-replay.ts";
-import {
-  callerByAuthorization,
-  checkCaller,
-  checkCustomKey,
-  parseIdempotencyKey,
-} from "./validate-key-and-caller.ts";
+import { checkCaller, checkCustomKey, parseIdempotencyKey } from "./validate-key-and-caller.ts";
 
 // Framework-independent implementation of the Idempotency-Key header (draft-ietf-httpapi-idempotency-key-header). This
 // file identifies a request, and run-handler-or-replay.ts runs it. Adapters only describe the request and start the
@@ -57,9 +59,11 @@ const IGNORED_BODY: RequestBody = { bytes: /* @__PURE__ */ new Uint8Array(), fie
  */
 export function createGuard<Args extends readonly unknown[]>(
   apiName: string,
-  options: IdempotentOptions<Args>,
+  // Untyped callers can omit the options, and must still learn that `scope` is required.
+  options = {} as IdempotentOptions<Args>,
 ): Guard<Args> {
   const settings = checkOptions(apiName, options);
+  const { scope } = options;
   const getOnceClient = createOnceResolver(apiName, options);
   const { required, bodyLimits } = settings;
 
@@ -91,63 +95,48 @@ export function createGuard<Args extends readonly unknown[]>(
   }
 
   function findOuterKeyClaim({ request, enclosingRun }: AdaptedRequest<Args>): GrantedKeyClaim | undefined {
-    if (enclosingRun) return getKeyClaim(enclosingRun);
-    const attachedKeyClaim = getKeyClaim(idempotentRun(request));
-    // If this wrapper already ran for this request object, the object is being reused. The earlier run is still
-    // attached, but doesn't enclose this one.
-    return withOuterKeyClaims(attachedKeyClaim).some(({ wrapper }) => wrapper === guard)
-      ? undefined
-      : attachedKeyClaim;
+    const enclosingClaims = activeKeyClaims(getKeyClaim(enclosingRun ?? idempotentRun(request)));
+    // If this wrapper is already running for this request object, the object is being sent twice.
+    const isReused = !enclosingRun && enclosingClaims.some(({ wrapper }) => wrapper === guard);
+    return isReused ? undefined : enclosingClaims[0];
   }
 
-  /**
-   * A nested wrapper inherits the outer key unless its own `key` function returns one. It inherits the outer caller if
-   * there's no `scope` and no Authorization header.
-   */
-  async function identifyKeyAndCaller(
-    adaptedRequest: AdaptedRequest<Args>,
-    outerKeyClaim: GrantedKeyClaim | undefined,
-  ) {
-    const { request, args } = adaptedRequest;
+  /** A nested wrapper inherits the outer key unless its own `key` function returns one. */
+  async function identifyKeyAndCaller(adaptedRequest: AdaptedRequest<Args>, outerKey: string | undefined) {
     const key =
-      outerKeyClaim && !options.key
-        ? outerKeyClaim.key
-        : ((await findKey(adaptedRequest)) ?? outerKeyClaim?.key);
-    if (key === undefined) return undefined;
-    const { scope } = options;
-    if (scope) return { key, scope, caller: checkCaller(await scope(...args)) };
-    if (outerKeyClaim && !request.headers.get("authorization"))
-      return { key, scope: outerKeyClaim.scope, caller: outerKeyClaim.caller };
-    return { key, scope, caller: callerByAuthorization(request.headers) };
+      outerKey !== undefined && !options.key ? outerKey : ((await findKey(adaptedRequest)) ?? outerKey);
+    return key === undefined ? undefined : { key, caller: checkCaller(await scope(...adaptedRequest.args)) };
   }
 
-  async function guard(adaptedRequest: AdaptedRequest<Args>): Promise<HandleResult | "unguarded"> {
+  async function runUnderKey(adaptedRequest: AdaptedRequest<Args>, identity: Omit<Claim, "name">) {
     const { request, args, platform } = adaptedRequest;
-    const outer = findOuterKeyClaim(adaptedRequest);
-    const keyAndCaller = await identifyKeyAndCaller(adaptedRequest, outer).catch((error: unknown) => {
-      // Stop the outer wrapper from storing this rejection, or it could be replayed to other callers.
-      supersedeKeyClaims(outer);
-      throw error;
-    });
-    if (!keyAndCaller) return "unguarded";
-    const { key, scope, caller } = keyAndCaller;
-    if (key === outer?.key && scope === outer.scope && caller === outer.caller)
-      return deferToOuter(outer, settings.remember, request);
-    supersedeKeyClaims(outer);
-    const hash = await hashCallerAndKey(caller, key);
-    const rememberFns = [settings.remember, ...(outer ? [...outer.rememberFns, ...outer.joined] : [])];
-    const claim = {
-      ...keyAndCaller,
-      wrapper: guard,
-      name: nestedOnceKey(hash, key, outer),
-      outer,
-      rememberFns,
-    };
+    const hash = await hashCallerAndKey(identity.caller, identity.key);
+    const claim = { ...identity, name: nestedOnceKey(hash, identity.key, identity.outer) };
     const body = settings.compareBody ? await adaptedRequest.readBody(bodyLimits) : IGNORED_BODY;
     const fingerprints = await computeFingerprints(request, settings.fingerprintHeaders, body);
     const background = createBackgroundRunner(apiName, options.waitUntil ?? platform.waitUntil);
     const once = getOnceClient(args, platform);
-    return handleOnce({ claim, hash, fingerprints }, adaptedRequest, { once, background, settings });
+    const scopedKey = await scopedKeyOf(hash, namespaceOf(once) ?? options.namespace);
+    return handleOnce({ claim, scopedKey, fingerprints }, adaptedRequest, { once, background, settings });
+  }
+
+  async function guard(adaptedRequest: AdaptedRequest<Args>): Promise<HandleResult | "unguarded"> {
+    const outer = findOuterKeyClaim(adaptedRequest);
+    const keyAndCaller = await identifyKeyAndCaller(adaptedRequest, outer?.key).catch((error: unknown) => {
+      // Stop the outer wrapper from storing this rejection, or it could be replayed to other callers.
+      releaseKeyClaims(outer);
+      throw error;
+    });
+    if (!keyAndCaller) return "unguarded";
+    const { key, caller } = keyAndCaller;
+    if (scope !== outer?.scope || caller !== outer.caller) releaseKeyClaims(outer);
+    else if (key === outer.key) return deferToOuter(outer, settings.remember, adaptedRequest.request);
+    return runUnderKey(adaptedRequest, { key, caller, scope, outer, wrapper: guard }).catch(
+      (error: unknown) => {
+        if (error instanceof Problem) reportInnerWork(outer, error.code);
+        throw error;
+      },
+    );
   }
 
   return (adaptedRequest) =>

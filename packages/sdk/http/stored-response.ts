@@ -1,6 +1,6 @@
 import { fromBase64, toBase64 } from "../runs/results/base64.ts";
 import { headersToStore, readBodyUpTo } from "../runs/results/read-response.ts";
-import { type Bytes, isStreamingResponse } from "./body-streams.ts";
+import { isStreamingResponse } from "./body-streams.ts";
 import { acceptsEncoding, decompress } from "./content-encoding.ts";
 import { Problem } from "./problem-details.ts";
 import type { RequestHead } from "./request-head-and-body.ts";
@@ -12,9 +12,7 @@ import type { RequestHead } from "./request-head-and-body.ts";
  */
 export type StoredResponse = {
   readonly status: number;
-  /** Set if the handler threw the response. A thrown redirect, even a 307, can come after the work is done. */
-  readonly thrown?: true;
-  /** The request's canonical fingerprint. Without it, a corrected request can't reuse the key. */
+  /** The request's canonical fingerprint. */
   readonly fingerprint?: string;
 } & (
   | {
@@ -24,9 +22,6 @@ export type StoredResponse = {
     }
   | { readonly notKept: "too-large" | "streamed" | "interrupted" | "withheld" }
 );
-
-/** `mayHaveWorked` prevents a corrected request from reusing the key, even if the status asks for a correction. */
-export type ResponseToStore = StoredResponse & { readonly mayHaveWorked?: true };
 
 const MAX_HEADERS_LENGTH = 32_768;
 const MAX_OTHER_FIELDS_LENGTH = 1024;
@@ -42,26 +37,21 @@ export interface StorageOptions {
   readonly inheritedHeaders?: Pick<Headers, "get">;
 }
 
-/**
- * Send the client `unread` instead of the original response, even if it's a stream or too large to store.
- *
- * @param wrapBody - Receives the body if it will be read, and returns the stream to read instead.
- */
+/** Consumes the body, unless it's marked as a stream. */
 export async function readResponse(
-  response: Response,
+  { status, headers, body }: Pick<Response, "status" | "headers" | "body">,
   { maxAnswerBytes, inheritedHeaders }: StorageOptions,
-  wrapBody = (body: ReadableStream<Bytes>) => body,
-): Promise<{ readonly stored: StoredResponse; readonly unread: Response }> {
-  const { status } = response;
-  if (isStreamingResponse(response)) return { stored: { status, notKept: "streamed" }, unread: response };
-  const body = await readBodyUpTo(response.body && wrapBody(response.body), maxAnswerBytes);
-  const tooLargeResponse = { status, notKept: "too-large" } as const;
-  if ("longer" in body) return { stored: tooLargeResponse, unread: new Response(body.longer, response) };
-  // 204 and similar responses must have no body, not even an empty one.
-  const unread = new Response(response.body === null ? null : body.whole, response);
-  const headers = headersToStore(response).filter(([name, value]) => inheritedHeaders?.get(name) !== value);
-  if (JSON.stringify(headers).length > MAX_HEADERS_LENGTH) return { stored: tooLargeResponse, unread };
-  return { stored: { status, headers, ...encodeBody(body.whole) }, unread };
+): Promise<StoredResponse> {
+  if (isStreamingResponse({ headers })) return { status, notKept: "streamed" };
+  const readResult = await readBodyUpTo(body, maxAnswerBytes);
+  // Cancel the rest, or a clone would buffer everything that's read from the original.
+  if ("longer" in readResult) readResult.longer.cancel().catch(() => {});
+  const ownHeaders = headersToStore({ headers, url: "" }).filter(
+    ([name, value]) => inheritedHeaders?.get(name) !== value,
+  );
+  if ("longer" in readResult || JSON.stringify(ownHeaders).length > MAX_HEADERS_LENGTH)
+    return { status, notKept: "too-large" };
+  return { status, headers: ownHeaders, ...encodeBody(readResult.whole) };
 }
 
 function encodeBody(bytes: Uint8Array<ArrayBuffer>): { text?: string; base64?: string } {
@@ -82,8 +72,8 @@ export const INTERRUPTED_RESPONSE: StoredResponse = { status: 504, notKept: "int
 export const TOO_LARGE_RESPONSE: StoredResponse = { status: 0, notKept: "too-large" };
 
 /** Stored instead of an inner wrapper's response, which may be meant for only some of this key's callers. */
-export function withheldResponse({ status }: { readonly status: number }): ResponseToStore {
-  return { status, notKept: "withheld", mayHaveWorked: true };
+export function withheldResponse({ status }: { readonly status: number }): StoredResponse {
+  return { status, notKept: "withheld" };
 }
 
 /** @throws Problem 409 if the response was not stored. */
@@ -122,6 +112,8 @@ export async function replayResponse(
   const headers = new Headers(storedResponse.headers.map(([name, value]) => [name, value]));
   // Some stored responses have this header, which is Next.js's copy of a cookie. Cookies must not be replayed.
   headers.delete("x-middleware-set-cookie");
+  // Waiting won't change the answer for this key, so the header would make clients retry forever.
+  if (status >= 400) headers.delete("retry-after");
   headers.set("idempotent-replayed", "true");
   if (status === 204 || status === 205 || status === 304) return new Response(null, { status, headers });
   const bytes = base64 === undefined ? new TextEncoder().encode(text) : fromBase64(base64);

@@ -51,17 +51,6 @@ export function checkCustomKey(key: unknown): string | undefined {
   return String(key);
 }
 
-/** @throws Problem 401 if the header is missing. */
-export function callerByAuthorization(headers: Pick<Headers, "get">): string {
-  const authorization = headers.get("authorization");
-  if (authorization) return authorization;
-  warnOnce(
-    "a request with a key got a 401 because it has no Authorization header. If callers sign in another way, set " +
-      "the scope option to a function that returns the user's ID, or a constant if all callers may see all responses.",
-  );
-  throw new Problem("caller-unknown", "This request has no Authorization header. Sign in and try again.");
-}
-
 /** Scope results that mean there's no caller. Untyped code might return `isSignedIn && user.id` or `Number(header)`. */
 const NO_CALLER_VALUES: readonly unknown[] = [undefined, null, "", false, Number.NaN];
 

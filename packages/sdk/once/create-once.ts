@@ -84,6 +84,13 @@ export function createOnceOver(backend: CronBackend, options: CronClientOptions 
   return buildOnce(createBackendContext("createOnceOver", backend, options));
 }
 
+const contextsByClient = /* @__PURE__ */ new WeakMap<object, TaskContext>();
+
+/** Returns `undefined` if the client doesn't know its namespace, as with the lock service. */
+export function namespaceOf(once: OnceCall): string | undefined {
+  return contextsByClient.get(once)?.namespace?.current();
+}
+
 function buildOnce(taskContext: TaskContext): Once & Closable {
   const { clock, commands } = taskContext;
   const { createTryStart, requestsPerTry } = chooseRequestStrategy(taskContext);
@@ -106,6 +113,7 @@ function buildOnce(taskContext: TaskContext): Once & Closable {
     forget: (key, options) => forget(taskContext, key, typeof options === "number" ? {} : (options ?? {})),
     close: taskContext.open.closing.close,
   };
+  contextsByClient.set(once, taskContext);
   // The cast is safe because only a call with `whenRunning` can be skipped.
   return Object.assign(once, methods) as Once & Closable;
 }

@@ -90,6 +90,8 @@ export interface RunsClientContext<Commands = CronCommands> {
   readonly locks: Pick<TaskMutexes, "acquire" | "tryAcquire"> & InspectsLocks;
   /** Set if this client created its own locks. Caller-supplied locks may use another database. */
   readonly database?: OwnDatabase;
+  /** Unknown with another backend, such as the lock service. */
+  readonly namespace?: NamespaceProvider;
   readonly clock: Clock;
   readonly host: string | null;
   readonly emit: (event: RunEvent) => void;
@@ -128,7 +130,8 @@ export function createStoreContext<Commands extends TaskCommands>(
     throw invalid(`${apiName}: if you set "locks", set "store" to the store it uses.`);
   const namespace = chooseNamespace(store, namespaceOption);
   const commands = namespace.bind((namespaceName) => createCommands(store, namespaceName, locks));
-  if (locks !== undefined) return createContext(apiName, { commands, locks }, clientOptions);
+  if (locks !== undefined)
+    return { ...createContext(apiName, { commands, locks }, clientOptions), namespace };
   const { host: _, ...lockOptions } = clientOptions;
   const mutexes = createTaskMutexes(apiName, { store, namespace: namespaceOption, ...lockOptions });
   const inspect = async (lockName: string) => {
@@ -143,6 +146,7 @@ export function createStoreContext<Commands extends TaskCommands>(
   );
   return {
     ...clientContext,
+    namespace,
     database: { store, namespace, locks: mutexes, emit: createEmitter(clientOptions.onEvent) },
   };
 }

@@ -1,12 +1,19 @@
 import { onAbort } from "../abort-signals.ts";
 import { raceTimeout, systemClock } from "../clock.ts";
 import { isWorkerd } from "../request-scope.ts";
-import type { Body, ResponseParts } from "./copy-response.ts";
 
 // `fetch` decompresses a body but keeps its Content-Encoding and Content-Length, so a copy of the response would be
 // unreadable. Which encodings it decodes depends on the runtime, its version, and the request: Deno skips range
 // requests, and Bun has `decompress: false`. Nothing on the response says whether it was decoded. So we inspect the
 // body and remove those headers only if the body doesn't match them.
+
+type Body = ReadableStream<Uint8Array<ArrayBuffer>>;
+
+/** The arguments for `new Response(body, head)`. */
+interface ResponseParts {
+  readonly body: Body;
+  readonly head: Pick<Response, "status" | "statusText" | "headers">;
+}
 
 /** These describe the compressed body as the origin sent it. */
 export const ENCODING_HEADERS = ["content-encoding", "content-length", "transfer-encoding"];

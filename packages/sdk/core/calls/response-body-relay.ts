@@ -1,7 +1,7 @@
 import { onAbort } from "../abort-signals.ts";
 import { raceTimeout, systemClock } from "../clock.ts";
 import { BodyBufferBudget } from "./body-buffer-budget.ts";
-import { ChunkQueue, chunkBytes } from "./body-chunk-queue.ts";
+import { ChunkQueue } from "./body-chunk-queue.ts";
 
 // Chunks that no reader is waiting for are read in batches, with a pause after each. Otherwise, a source that's always
 // ready would keep the server from sending anything, and would starve all timers, including lease renewal. Time alone
@@ -67,17 +67,6 @@ export class BodyRelay {
       },
       { highWaterMark: 0 },
     );
-  }
-
-  /** Buffers the start of the source, and returns whether it ended within `maxBytes`. If not, call `readSource`. */
-  async collect(maxBytes: number): Promise<boolean> {
-    for (let collectedBytes = 0; collectedBytes <= maxBytes; ) {
-      const { done, value } = await this.#sourceReader.read();
-      if (done) return true;
-      collectedBytes += chunkBytes(value);
-      this.#forward(value);
-    }
-    return false;
   }
 
   /**

@@ -1,5 +1,4 @@
 import { combineSignals } from "../abort-signals.ts";
-import { copyResponse } from "../calls/copy-response.ts";
 import { partsToCopy } from "../calls/detect-decompressed-body.ts";
 import type { LockVerbs } from "../calls/lock-methods.ts";
 import { BodyRelay } from "../calls/response-body-relay.ts";
@@ -156,7 +155,7 @@ function respondUnderLock(
           signal,
           onCancel,
         });
-        resolve(copyResponse(response, { ...responseParts, body: newBodyRelay.body }));
+        resolve(new Response(newBodyRelay.body, responseParts.head));
         bodyRelay = newBodyRelay;
         await bodyRelay.readSource(stopSignal ?? lossSignal);
         return response;

@@ -15,28 +15,24 @@ const SKIP_ROUTE_VALUES: readonly unknown[] = ["route", "router"];
  * Wraps an Express 4 or 5 handler or router to run once per `Idempotency-Key`. It has the same rules and options as
  * `idempotent` in `holdfast/idempotency`. Option callbacks receive `request` and `response`.
  *
- * Add authentication and a body parser before it. Requests are compared by `request.body`, or by raw bytes if no parser
- * has read them. Uploads in `request.file` and `request.files` are compared by name and size, and by content if they're
- * in memory. If the handler fails, your error handler's response is stored. Only errors from the http-errors package
- * can release the key through their status.
+ * Add authentication, rate limits, and a body parser before it. Requests are compared by `request.body`, or by raw bytes
+ * if no parser has read them. Uploads in `request.file` and `request.files` are compared by content. If the handler
+ * fails, your error handler's response is stored.
  *
- * The handler gets a response proxy, so its rejections aren't confused with an upstream timeout. If the client
- * disconnects, the handler can still finish the response, so a retry gets it.
- *
- * A 408 or 503 releases the key if it has Retry-After or is the handler's last action. Any other 408 or 503 could come
- * from a timeout, as could any sent after `next()`. After `idempotentRun(request).commit()`, nothing releases the key.
+ * Retries get a 409 `answer-not-kept` after `timeoutMs`, after a 408, 503, or 504 that was sent while the handler's
+ * promise was pending, or if the client disconnected from a handler that streams its response.
  *
  * @throws HoldfastError `invalid-argument` for invalid options.
  * @example
  * ```ts
  * app.post("/orders", express.json(), idempotent(async (request, response) => {
  *   response.status(201).json(await createOrder(request.body));
- * }));
+ * }, { scope: (request) => request.user.id }));
  * ```
  */
 export function idempotent<Handler extends NodeHandler>(
   handler: Handler,
-  options: NotInferred<NodeOptions<Handler>> = {},
+  options: NotInferred<NodeOptions<Handler>>,
 ): Handler {
   checkHandler(handler);
   const guard = createGuard<[Request, ServerResponse]>("idempotent", options);
@@ -54,8 +50,8 @@ export function idempotent<Handler extends NodeHandler>(
       headers: response.getHeaders(),
       needsExplicitHead: false,
       hasTimedOut: () => false,
-      async callHandler(handlerResponse, forwardToNext) {
-        await handler(request, handlerResponse, (error?: unknown) =>
+      async callHandler(forwardToNext) {
+        await handler(request, response, (error?: unknown) =>
           forwardToNext(SKIP_ROUTE_VALUES.includes(error) ? undefined : error, () => next(error)),
         );
       },

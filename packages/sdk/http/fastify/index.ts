@@ -1,4 +1,5 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:http";
+import { withResolvers } from "../../core/promise-with-resolvers.ts";
 import type { NotInferred } from "../../runs/no-infer.ts";
 import { idempotentRun } from "../idempotent-handler-context.ts";
 import type { ParsedRequest } from "../node/convert-incoming-request.ts";
@@ -17,6 +18,7 @@ interface Reply {
   readonly raw: ServerResponse;
   readonly sent: boolean;
   send(): unknown;
+  then(...callbacks: unknown[]): unknown;
   getHeaders(): OutgoingHttpHeaders;
 }
 
@@ -25,32 +27,35 @@ interface Reply {
  * `holdfast/idempotency`. Option callbacks receive `request` and `reply`.
  *
  * Requests are compared by `request.body`. Responses are stored as sent, after `onSend` hooks, so replays and problem
- * responses bypass those hooks. If the handler fails, your error handler's response is stored. Only errors from
- * http-errors or `@fastify/error` can release the key through their status.
+ * responses bypass those hooks. If the handler fails, your error handler's response is stored.
  *
- * The handler gets a reply proxy, so its rejections aren't confused with an upstream timeout. If the client
- * disconnects, the handler can still send the reply, so a retry gets it.
- *
- * A 408 or 503 releases the key if it has Retry-After or is the handler's last action. Any other 408 or 503 could come
- * from a timeout. A `handlerTimeout` response never releases the key. After `idempotentRun(request).commit()`, nothing
- * does.
- *
- * Over HTTP/2, retries after `timeoutMs` get a 409. They can also get one if you combine it with `handlerTimeout`.
+ * Retries get a 409 `answer-not-kept` after `timeoutMs` or `handlerTimeout`, after a 408, 503, or 504 that was sent
+ * while the handler's promise was pending, or if the client disconnected from a handler that streams its response.
  *
  * @throws HoldfastError `invalid-argument` for invalid options.
  * @example
  * ```ts
- * app.post("/orders", idempotent(async (request, reply) => reply.code(201).send(await createOrder(request.body))));
+ * app.post("/orders", idempotent(async (request) => createOrder(request.body), { scope: (request) => request.user.id }));
  * ```
  */
 export function idempotent<Handler extends NodeHandler>(
   handler: Handler,
-  options: NotInferred<NodeOptions<Handler>> = {},
+  options: NotInferred<NodeOptions<Handler>>,
 ): Handler {
   checkHandler(handler);
   const guard = createGuard<[Request, Reply]>("idempotent", options);
 
   async function wrappedHandler(this: unknown, request: Request, reply: Reply): Promise<unknown> {
+    const replyAwaited = withResolvers();
+    let isReplyAwaited = false;
+    // Awaiting the reply waits for it to be sent, so a handler that does so is no longer working.
+    const { then } = reply;
+    // biome-ignore lint/suspicious/noThenProperty: the reply is already a thenable
+    reply.then = (...callbacks) => {
+      isReplyAwaited = true;
+      replyAwaited.resolve();
+      return then.apply(reply, callbacks);
+    };
     const payload = await handleOnNode(guard, {
       args: [request, reply],
       request: request.raw,
@@ -58,15 +63,17 @@ export function idempotent<Handler extends NodeHandler>(
       headers: reply.getHeaders(),
       needsExplicitHead: true,
       hasTimedOut: () => hasTimedOut(request),
-      callHandler: (handlerReply) => {
-        const result = handler.call(this, request, handlerReply);
+      handlerIdle: replyAwaited.promise,
+      callHandler: () => {
+        const result = handler.call(this, request, reply);
         // A non-async handler may send later. Awaiting the reply prevents Fastify from sending an empty response.
-        return result === undefined ? handlerReply : result;
+        return result === undefined ? reply : result;
       },
     });
-    // If the client disconnected, Fastify skips sending an empty response. Send it here so it's stored for a retry.
+    // If the client disconnected, Fastify skips sending an empty response. Send it here so it's stored for a retry,
+    // unless the handler awaited the reply, in which case it may still send one.
     const isSendSkipped = !reply.sent && !reply.raw.headersSent && request.raw.socket?.destroyed;
-    if (payload === undefined && isSendSkipped && idempotentRun(request)) reply.send();
+    if (payload === undefined && isSendSkipped && !isReplyAwaited && idempotentRun(request)) reply.send();
     return payload;
   }
   return wrappedHandler as Handler;

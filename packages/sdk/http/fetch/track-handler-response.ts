@@ -1,8 +1,8 @@
 import { isResponse } from "../../runs/results/classify-response.ts";
 import { cloneAndRetain } from "../../runs/results/clone-request-or-response.ts";
-import { wasDecodedByFetch } from "../../runs/results/read-response.ts";
 import { asRedirectOr404 } from "../../runs/results/thrown-redirect-or-404.ts";
-import { drainBody, isStreamingResponse } from "../body-streams.ts";
+import { drainBody } from "../body-streams.ts";
+import { readReturnedResponse } from "../read-returned-response.ts";
 import {
   interruptedOutcome,
   type OutcomeToStore,
@@ -11,55 +11,44 @@ import {
 } from "../response-storage-rules.ts";
 import { waitForBufferTimeout } from "../response-timeouts.ts";
 import type { TrackedHandler } from "../run-handler-or-replay.ts";
-import { readResponse, withheldResponse } from "../stored-response.ts";
+import { withheldResponse } from "../stored-response.ts";
+import type { DisconnectWatcher } from "../watch-disconnect.ts";
 
-/** @param isFromInnerWrapper - Whether the returned or thrown value came from an inner wrapper. */
+interface FetchHandlerCall {
+  readonly result: Promise<Response>;
+  readonly lostSignal: AbortSignal;
+  readonly disconnectWatcher: DisconnectWatcher;
+  /** Whether the returned or thrown value came from an inner wrapper. */
+  isFromInnerWrapper(value: unknown): boolean;
+}
+
 export function trackHandler(
-  handlerResult: Promise<Response>,
+  { result, lostSignal, disconnectWatcher, isFromInnerWrapper }: FetchHandlerCall,
   rules: ResponseStorageRules,
-  lostSignal: AbortSignal,
-  isFromInnerWrapper: (value: unknown) => boolean,
 ): TrackedHandler {
-  const handlerResponse = handlerResult.then(responseFromReturnValue, responseFromThrownValue);
+  const handlerResponse = result.then(responseFromReturnValue, responseFromThrownValue);
   let isAbandoned = false;
 
   async function chooseWhatToStore(response: Response | undefined): Promise<OutcomeToStore> {
     if (!isResponse(response)) return interruptedOutcome(rules);
     if (shouldReleaseKey(response, rules)) return undefined;
-    if (await handlerResult.then(isFromInnerWrapper, isFromInnerWrapper)) return withheldResponse(response);
-    const { stored, unread } = await readResponse(copyUnlessStream(response), rules);
-    // Cancel the clone, or it would buffer everything read from the original.
-    if (unread !== response) unread.body?.cancel().catch(() => {});
+    if (await result.then(isFromInnerWrapper, isFromInnerWrapper)) return withheldResponse(response);
+    const stored = await readReturnedResponse(response, rules, disconnectWatcher);
     if (!isAbandoned || !("notKept" in stored)) return stored;
     if (response.body) await drainBody(response.body.getReader(), lostSignal);
     return interruptedOutcome(rules);
   }
 
-  const markThrownResponse = (outcomeToStore: OutcomeToStore) =>
-    handlerResult.then(
-      () => outcomeToStore,
-      (): OutcomeToStore => outcomeToStore && { ...outcomeToStore, thrown: true },
-    );
-
   return {
     verdict: handlerResponse
       .then(chooseWhatToStore)
-      .then(markThrownResponse)
-      .catch(() => interruptedOutcome(rules)),
+      .catch(() => interruptedOutcome(rules))
+      .finally(disconnectWatcher.stop),
     responseDue: waitForBufferTimeout(handlerResponse.catch(() => {})),
     abandon() {
       isAbandoned = true;
     },
   };
-}
-
-function copyUnlessStream(response: Response): Response {
-  const headers = new Headers(response.headers);
-  // On a `fetch` response, this describes the upstream transfer.
-  if (response.url !== "") headers.delete("transfer-encoding");
-  if (wasDecodedByFetch(response)) headers.delete("content-encoding");
-  if (isStreamingResponse({ headers })) return response;
-  return new Response(cloneAndRetain(response).body, { status: response.status, headers });
 }
 
 /**

@@ -1,7 +1,4 @@
-import { createHash } from "node:crypto";
 import type { IncomingMessage, ServerResponse } from "node:http";
-import { invalid } from "../../core/errors.ts";
-import { Problem } from "../problem-details.ts";
 import {
   type BodyLimits,
   bodyTooLargeProblem,
@@ -11,6 +8,7 @@ import {
   type RequestBody,
   type RequestHead,
 } from "../request-head-and-body.ts";
+import { bodyToText, describeUploads, incomparableBodyError } from "./describe-parsed-values.ts";
 import { peekBody } from "./peek-request-body.ts";
 
 /** Request fields used by Express and Fastify. */
@@ -18,6 +16,8 @@ export interface ParsedRequest {
   /** The URL before a router rewrote it. Missing in early Fastify 4 versions. */
   readonly originalUrl?: string;
   readonly body?: unknown;
+  /** Where signature checks keep the bytes. */
+  readonly rawBody?: unknown;
   /** Where parsers such as multer and express-fileupload put uploads. */
   readonly file?: unknown;
   readonly files?: unknown;
@@ -48,7 +48,7 @@ export function toRequestHead(
 export async function describeParsedBody(
   request: IncomingMessage,
   requestHead: RequestHead,
-  { body: parsedBody, file, files }: ParsedRequest,
+  { body: parsedBody, rawBody, file, files }: ParsedRequest,
   limits: BodyLimits,
 ): Promise<RequestBody> {
   const hasBody = declaresBody(requestHead);
@@ -61,13 +61,33 @@ export async function describeParsedBody(
   const contentLength = Number(requestHead.headers.get("content-length"));
   if (contentLength > maxBytes) throw bodyTooLargeProblem(maxBytes);
   if (isBodyUnread) return describeBody(requestHead, await peekBody(request, maxBytes, requestHead.signal));
-  const bytes =
-    parsedBody instanceof Uint8Array
-      ? new Uint8Array(parsedBody)
-      : new TextEncoder().encode(bodyToText(parsedBody));
-  if (contentLength === 0 && hasBody && bytes.length > maxBytes) throw bodyTooLargeProblem(maxBytes);
-  if (!isMultipart(requestHead)) return { bytes };
-  return { bytes: new Uint8Array(), fields: [bodyToText(parsedBody), ...describeUploads([file, files])] };
+  const uploads = await describeUploads(isMultipart(requestHead) ? [file, files] : []);
+  const isBodyHidden =
+    hasBody && !isBodyParsed && uploads.whole.length === 0 && !mayBeEmpty(request, requestHead, parsedBody);
+  if (isBodyHidden && typeof rawBody !== "string" && !(rawBody instanceof Uint8Array))
+    throw incomparableBodyError("middleware read the body without setting request.body");
+  const texts = bodyToText(parsedBody, isMultipart(requestHead));
+  const describe = (contents: string | Uint8Array, uploadFields: readonly unknown[]): RequestBody =>
+    isMultipart(requestHead) && typeof contents === "string"
+      ? { bytes: new Uint8Array(), fields: [contents, ...uploadFields] }
+      : {
+          bytes: typeof contents === "string" ? new TextEncoder().encode(contents) : new Uint8Array(contents),
+        };
+  const contents = isBodyHidden ? (rawBody as string | Uint8Array) : texts.whole;
+  if (contentLength === 0 && hasBody && Buffer.byteLength(contents) > maxBytes)
+    throw bodyTooLargeProblem(maxBytes);
+  const body = describe(contents, uploads.whole);
+  const isUnchanged = contents === texts.partial && String(uploads.whole) === String(uploads.partial);
+  return isUnchanged ? body : { ...body, partial: describe(texts.partial, uploads.partial) };
+}
+
+/** Whether an empty `parsedBody` can be what the client sent, rather than a sign that the body went somewhere else. */
+function mayBeEmpty(request: IncomingMessage, { headers }: RequestHead, parsedBody: unknown): boolean {
+  if (request.readableEnded && !request.readableDidRead) return true;
+  if (parsedBody === undefined || parsedBody === request) return false;
+  // Express 4 sets a plain `{}` even if no parser handles the body.
+  const isPlaceholder = Object.getPrototypeOf(parsedBody ?? 0) === Object.prototype;
+  return !isPlaceholder || /json|urlencoded/i.test(headers.get("content-type") ?? "");
 }
 
 /** Checks the length of a buffer or string directly, because `Object.keys` would allocate a string per byte. */
@@ -77,41 +97,4 @@ function isEmptyBody(parsedBody: unknown): boolean {
       ? parsedBody
       : Object.keys(parsedBody ?? {});
   return contents.length === 0;
-}
-
-/** Finds files in lists and maps. Omits on-disk paths, which change on every retry. */
-function describeUploads(uploads: unknown): unknown[] {
-  if (typeof uploads !== "object" || uploads === null) return [];
-  const { name, originalname = name, size, data, buffer = data } = uploads as Record<string, unknown>;
-  if (typeof size !== "number") return Object.values(uploads).flatMap(describeUploads);
-  const hash = buffer instanceof Uint8Array ? createHash("sha256").update(buffer).digest("hex") : null;
-  return [[originalname, size, hash]];
-}
-
-/** Tries without a replacer first, because a replacer would be called for every byte of an uploaded Buffer. */
-function toJson(parsedBody: unknown): string | undefined {
-  try {
-    return JSON.stringify(parsedBody);
-  } catch {
-    // A validator may have produced a BigInt, which JSON doesn't support.
-    return JSON.stringify(parsedBody, (_, value) => (typeof value === "bigint" ? `${value}n` : value));
-  }
-}
-
-function bodyToText(parsedBody: unknown): string {
-  if (typeof parsedBody === "string") return parsedBody;
-  try {
-    return toJson(parsedBody) ?? "";
-  } catch (error) {
-    // `JSON.parse` accepts any depth, but `JSON.stringify` overflows the stack.
-    if (error instanceof RangeError)
-      throw new Problem(
-        "body-too-large",
-        "The request body is nested too deeply. Use fewer levels of nesting.",
-      );
-    throw invalid(
-      "idempotent: the parsed body isn't plain data, so it can't be compared with the first request's. Set " +
-        'compareBody to false or, if you use @fastify/multipart, set attachFieldsToBody to "keyValues".',
-    );
-  }
 }

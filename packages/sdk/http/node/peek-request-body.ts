@@ -1,7 +1,6 @@
 import type { IncomingMessage } from "node:http";
 import type { Bytes } from "../body-streams.ts";
 import { bodyTooLargeProblem } from "../request-head-and-body.ts";
-import { isBodyComplete } from "./preserve-request-body.ts";
 
 /**
  * Reads an unparsed body and puts it back for the handler.
@@ -35,4 +34,12 @@ export function peekBody(request: IncomingMessage, maxBytes: number, signal: Abo
     signal.addEventListener("abort", () => reject(signal.reason));
     if (!readAvailableChunks()) request.on("readable", readAvailableChunks);
   });
+}
+
+/**
+ * Whether the whole body has arrived. `request.complete` doesn't work here, because it reports this only for HTTP/1
+ * requests, and test mocks don't set it.
+ */
+function isBodyComplete(request: IncomingMessage): boolean {
+  return Reflect.get(request, "_readableState").ended;
 }

@@ -1,16 +1,13 @@
-import type { IncomingMessage, ServerResponse } from "node:http";
-import type { Readable } from "node:stream";
+import type { ServerResponse } from "node:http";
 import { withResolvers } from "../../core/promise-with-resolvers.ts";
 import type { Bytes } from "../body-streams.ts";
-import { keepResponseOpen } from "./keep-response-open.ts";
 import {
   createScratchResponse,
   overrideMembers,
   redirectToScratchResponse,
 } from "./patch-response-object.ts";
 import { type ResponseHead, readResponseHead } from "./response-status-and-headers.ts";
-import { type OutputMethods, scheduleCallback, withoutCallback } from "./send-response.ts";
-import { trackStreamingDisconnect } from "./track-streaming-disconnect.ts";
+import type { OutputMethods } from "./send-response.ts";
 
 // Node handlers write their response, whereas fetch handlers return one. Each call is forwarded unchanged, and whatever
 // Node accepts is recorded. Only the call that ends the response is delayed until the response is stored.
@@ -25,41 +22,29 @@ export interface ResponseRecording {
   readonly started: Promise<RecordedResponse | undefined>;
   /** Marks the handler as failed. A response that already started won't be completed. */
   fail(): void;
-  stop(): void;
+  /** Stops recording. Has no effect once the response has ended. */
+  interrupt(): void;
   /** Lets the response end. */
-  release(): void;
+  allowEnd(): void;
   /** Calls the function immediately, or after the response ends if its end is being delayed. */
   afterEnd(callback: () => void): void;
 }
 
-/**
- * @param outputMethods - Where calls are forwarded. Its methods may be replaced later.
- * @param maxBytes - The largest body that can be stored.
- */
-export function startRecording(
-  request: IncomingMessage,
-  response: ServerResponse,
-  outputMethods: OutputMethods,
-  maxBytes: number,
-): ResponseRecording {
+/** @param outputMethods - Where calls are forwarded. */
+export function startRecording(response: ServerResponse, outputMethods: OutputMethods): ResponseRecording {
   const responseStarted = withResolvers<RecordedResponse | undefined>();
-  const clientDisconnected = withResolvers<void>();
-  const keptOpenResponse = keepResponseOpen(response, clientDisconnected.resolve);
-  const streamTracker = trackStreamingDisconnect(
-    request,
-    response,
-    keptOpenResponse,
-    clientDisconnected.promise,
-    stop,
-  );
   const destroy = response.destroy.bind(response);
   let bodyController: ReadableStreamDefaultController<Bytes> | undefined;
   const body = new ReadableStream<Bytes>({
     start(controller) {
       bodyController = controller;
     },
+    cancel() {
+      bodyController = undefined;
+    },
   });
-  let recordedByteCount = 0;
+  let isStreaming = false;
+  let isClosed = Boolean(response.closed);
   let hasResponseStarted = false;
   let hasResponseEnded = false;
   let isEndAllowed = false;
@@ -78,27 +63,35 @@ export function startRecording(
     if (!bodyController || !(typeof chunk === "string" || chunk instanceof Uint8Array)) return;
     const charset = typeof encoding === "string" ? (encoding as BufferEncoding) : "utf8";
     // Copy the chunk, because the handler may reuse its buffer.
-    const bytes = new Uint8Array(typeof chunk === "string" ? Buffer.from(chunk, charset) : chunk);
-    recordedByteCount += bytes.length;
-    bodyController.enqueue(bytes);
+    bodyController.enqueue(new Uint8Array(typeof chunk === "string" ? Buffer.from(chunk, charset) : chunk));
   }
   const headIfFirstWrite = (args?: unknown[]) =>
     hasResponseStarted ? undefined : readResponseHead(response, args);
 
-  /** Has no effect once the response has ended. */
-  function interruptBody(): void {
+  function interrupt(): void {
     responseStarted.resolve(undefined);
     bodyController?.error(new Error("the response was interrupted."));
     bodyController = undefined;
   }
 
-  function stop(): void {
-    interruptBody();
-    keptOpenResponse.stop();
-    streamTracker.stop();
+  // A stream may stop early when its client leaves, and still end normally. A body passed to `end` is always whole.
+  function markStreaming(): void {
+    isStreaming = true;
+    if (isClosed) interrupt();
   }
+  response.once("pipe", markStreaming);
+  // This must come before any listener that ends the response.
+  response.prependOnceListener("close", () => {
+    isClosed = true;
+    if (isStreaming) interrupt();
+  });
 
+  const flushHeaders = response.flushHeaders?.bind(response);
   overrideMembers(response, {
+    flushHeaders() {
+      flushHeaders();
+      markStreaming();
+    },
     writeHead(...args: unknown[]) {
       const responseHead = headIfFirstWrite(args);
       const result = outputMethods.writeHead(...args);
@@ -110,29 +103,23 @@ export function startRecording(
       // In HTTP/2, `end` writes its chunk through this method.
       if (hasResponseEnded) return outputMethods.write(...args);
       const responseHead = headIfFirstWrite();
-      const isDisconnected = keptOpenResponse.isDisconnected();
-      const canWriteMore = streamTracker.write(() =>
-        outputMethods.write(...(isDisconnected ? withoutCallback(args) : args)),
-      );
+      const canWriteMore = outputMethods.write(...args);
+      markStreaming();
       recordWrite(responseHead, args);
-      if (!isDisconnected) return canWriteMore;
-      // A closed connection never runs the write callback or emits `drain`, so run the callback here. Report
-      // backpressure only once the body is too large to store.
-      scheduleCallback(args);
-      return recordedByteCount <= maxBytes;
+      return canWriteMore;
     },
     end(...args: unknown[]) {
       if (deferredCalls) return deferredCalls.push(() => outputMethods.end(...args)) && response;
       const responseHead = headIfFirstWrite();
       hasResponseEnded = isEndAllowed;
-      const result = isEndAllowed ? streamTracker.write(() => outputMethods.end(...args)) : deferEnd(args);
+      const result = isEndAllowed ? outputMethods.end(...args) : deferEnd(args);
       recordWrite(responseHead, args);
       bodyController?.close();
       bodyController = undefined;
       return result;
     },
     destroy(error?: Error) {
-      interruptBody();
+      interrupt();
       return destroy(error);
     },
   });
@@ -143,7 +130,11 @@ export function startRecording(
    */
   function deferEnd(args: unknown[]): ServerResponse {
     const scratchResponse = createScratchResponse(response);
-    Reflect.apply(scratchResponse.end, scratchResponse, withoutCallback(args));
+    Reflect.apply(
+      scratchResponse.end,
+      scratchResponse,
+      args.filter((argument) => typeof argument !== "function"),
+    );
     const restoreFns = [
       redirectToScratchResponse(response, scratchResponse),
       overrideMembers(response, { writeHead: scratchResponse.writeHead.bind(scratchResponse) }),
@@ -152,19 +143,11 @@ export function startRecording(
     return response;
   }
 
-  // If a piped source closes early and the client has disconnected, no error handler will complete the response.
-  response.on("pipe", (sourceStream: Readable) =>
-    sourceStream.once(
-      "close",
-      () => sourceStream.readableEnded === false && clientDisconnected.promise.then(interruptBody),
-    ),
-  );
-
   return {
     started: responseStarted.promise,
-    fail: () => void (hasResponseStarted && interruptBody()),
-    stop,
-    release() {
+    fail: () => void (hasResponseStarted && interrupt()),
+    interrupt,
+    allowEnd() {
       const callsToFlush = deferredCalls ?? [];
       deferredCalls = undefined;
       isEndAllowed = true;

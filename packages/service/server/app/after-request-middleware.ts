@@ -1,4 +1,4 @@
-import { getMatchedRouterEntries, notify } from "@holdfast/sdk/internal";
+import { notify } from "@holdfast/sdk/internal";
 import type { MiddlewareHandler } from "hono";
 import { PROBLEMS, type ProblemCode } from "../../protocol/index.ts";
 import { recordKeyUse } from "../accounts/api-key-last-used.ts";
@@ -9,6 +9,7 @@ import { processHistoryIfDue } from "../history/process-events.ts";
 import { formatUnexpectedError, toProblem } from "../instance/error-to-problem-details.ts";
 import type { ServiceContext, ServiceEnv } from "../instance/handler-types.ts";
 import { tenantContext } from "../instance/tenant-context.ts";
+import { getMatchedRouterEntries } from "./matched-route-entries.ts";
 
 const MAX_NAME_LENGTH = 512;
 

@@ -2,7 +2,7 @@ import type { Context, Next } from "hono";
 import type { RouterRoute } from "hono/types";
 
 /** A middleware or handler and its route. The router shares these entries across requests. */
-export type RouterEntry = [handler: (c: Context, next: Next) => unknown, route: RouterRoute];
+type RouterEntry = [handler: (c: Context, next: Next) => unknown, route: RouterRoute];
 
 /**
  * The helpers in `hono/route` won't work here. They return copies of the entries, and they find the match through a

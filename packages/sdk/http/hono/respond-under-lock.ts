@@ -1,0 +1,56 @@
+import { raceTimeout, systemClock } from "../../core/clock.ts";
+import type { Lease } from "../../core/index.ts";
+import { lockedResponse } from "../../core/kinds/locked-response.ts";
+import type { Mutexes } from "../../core/kinds/mutexes.ts";
+import type { RequestOptions } from "../../core/lease/acquire-options.ts";
+import { actualLossSignal } from "../../core/lease/actual-loss-signal.ts";
+import { withResolvers } from "../../core/promise-with-resolvers.ts";
+import { isStreamingResponse, readBodyUpTo } from "../body-streams.ts";
+import { BUFFER_TIMEOUT_MS, waitBriefly } from "../response-timeouts.ts";
+
+/** The part of `Locks` that `lockRoute` uses. */
+export interface RouteLocks {
+  /** Runs `fn` under the lock, like `locks.request`. */
+  request<T>(name: string, options: RequestOptions, fn: (lease: Lease) => T | Promise<T>): Promise<T>;
+}
+
+export interface RouteLock {
+  readonly locks: RouteLocks;
+  readonly name: string;
+  readonly options: RequestOptions;
+  readonly waitUntil: ((promise: Promise<unknown>) => void) | undefined;
+}
+
+/** Responses up to this size are buffered, so they keep their Content-Length, and a lost lock can still be a 503. */
+const MAX_BUFFERED_BYTES = 65_536;
+
+/** Like `lockedResponse`, but a slow release delays the response only briefly, and a short body is sent whole. */
+export async function respondUnderLock(
+  { locks, name, options, waitUntil }: RouteLock,
+  fn: (lease: Lease) => Promise<Response>,
+): Promise<Response> {
+  const workEnded = withResolvers<Lease>();
+  function request(_name: string, requestOptions: RequestOptions, work: (lease: Lease) => Promise<unknown>) {
+    let workResult: Promise<unknown> | undefined;
+    const lockEnded = locks.request(name, requestOptions, (lease) => {
+      workResult = work(lease).finally(() => workEnded.resolve(lease));
+      return workResult;
+    });
+    // The request's timers renew the lease, so a Worker must keep it alive.
+    waitUntil?.(lockEnded.catch(() => {}));
+    const resultIfReleaseIsSlow = workEnded.promise.then(async (lease) => {
+      const lossSignal = actualLossSignal(lease);
+      const wasLost = lossSignal.aborted;
+      await waitBriefly(lockEnded);
+      if (wasLost) throw lossSignal.reason;
+      return workResult;
+    });
+    return Promise.race([lockEnded, resultIfReleaseIsSlow]);
+  }
+
+  const response = await lockedResponse({ request } as Pick<Mutexes, "request">, name, options, fn);
+  if (!response.body || isStreamingResponse(response)) return response;
+  if (!(await raceTimeout(systemClock, BUFFER_TIMEOUT_MS, workEnded.promise, undefined))) return response;
+  const body = await readBodyUpTo(response.body, MAX_BUFFERED_BYTES);
+  return new Response("whole" in body ? body.whole : body.longer, response);
+}
