@@ -3,6 +3,7 @@ import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotent } from "../../packages/sdk/http/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { KEY, REDIS_TOKEN, type RunningService, startService } from "../client/start-lock-service.ts";
+import { byAuthorization } from "../support/authorization-scope.ts";
 import { setupCli, WAIT_OPTIONS } from "./cli.ts";
 
 // Tests `inspect` and `break` on `once` keys and idempotent requests, directly and through the lock service.
@@ -67,6 +68,7 @@ describe.each([
     const key = service.name();
     const handler = idempotent((_request: Request) => Promise.reject(new Error("no card reader")), {
       store: store(),
+      scope: byAuthorization,
     });
     const headers = { authorization: "ann", "idempotency-key": key };
     await expect(handler(new Request("https://shop.test/", { method: "POST", headers }))).rejects.toThrow();
@@ -111,7 +113,7 @@ describe.each([
   });
 
   it.each([
-    ["its Authorization header", undefined, "Bearer s3cret"],
+    ["a string scope value", byAuthorization, "Bearer s3cret"],
     ["a numeric scope value", () => 42, "42"],
   ])(
     "inspect finds a request by %s, and break --forget-request lets it run again",
@@ -119,7 +121,7 @@ describe.each([
       let runs = 0;
       const handler = idempotent((_request: Request) => Response.json(++runs), {
         store: store(),
-        ...(scope && { scope }),
+        scope,
       });
       const key = `"${service.name()}"`;
       const headers = { authorization: "Bearer s3cret", "idempotency-key": key };
@@ -160,7 +162,7 @@ it("break --forget-request finds a request handled by nested idempotent() wrappe
 it.each([
   [["inspect"], "either a name or --request"],
   [["inspect", "name", "--request", "key"], "either a name or --request"],
-  [["inspect", "--request", "key"], "stdin is empty. Pipe in the caller's"],
+  [["inspect", "--request", "key"], "stdin is empty. Pipe in the value"],
   [[...FORGET, "key", "name"], "exactly one"],
   [[...FORGET, "x".repeat(401)], "1 to 400"],
   [["break", "--reason", "why", "--forget", "key"], "Pass --yes"],

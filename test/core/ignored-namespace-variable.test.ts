@@ -52,7 +52,7 @@ const CLIENTS: Record<string, (store: Store) => (name: string) => Promise<unknow
   },
   cloudflareCron: (store) => (job) => cloudflareCron(job, work, { store })(trigger(), {}, ctx),
   idempotent(store) {
-    const route = idempotent((_request: Request) => handler(), { store });
+    const route = idempotent((_request: Request) => handler(), { store, scope: () => "ann" });
     return (name) => route(post(name));
   },
   Lock: (redis) => (id) => new Lock({ id, redis }).acquire(),
@@ -166,6 +166,7 @@ onEveryEngine("a client whose database is set in code", (f) => {
     it("idempotent rejects", async () => {
       const route = idempotent((..._args: [Request, object, typeof ctx]) => handler(), {
         store: storeOption(),
+        scope: () => "ann",
       });
       await expect(route(post(f.name()), env, ctx)).rejects.toMatchObject(REJECTION);
       await route(post(f.name()), {}, ctx);

@@ -415,7 +415,7 @@ onEveryEngine("close()", (f) => {
     const [closed, open] = [createOnce({ store: store() }), createOnce({ store: store() })];
     const request = { method: "POST", headers: { authorization: "Bearer ann", "idempotency-key": f.name() } };
     const send = (once: Once) =>
-      idempotent((_: Request) => new Response("done"), { once: () => once })(
+      idempotent((_: Request) => new Response("done"), { once: () => once, scope: () => "ann" })(
         new Request("https://shop.test/orders", request),
       );
     await closed.close();

@@ -40,6 +40,8 @@ it("idempotent uses Vercel's waitUntil in a Next.js edge route, whose request ha
       throw new Error("not an event");
     },
   });
-  expect((await idempotent(() => new Response("paid"), { store })(request)).status).toBe(200);
+  expect((await idempotent(() => new Response("paid"), { store, scope: () => "ann" })(request)).status).toBe(
+    200,
+  );
   expect(wasKeptAlive).toEqual([true, true]);
 });

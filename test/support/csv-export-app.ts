@@ -24,7 +24,7 @@ export function serveExport(locks: Locks, rowCount: number): Promise<RunningServ
   const app = new Hono()
     .get("/unwrapped", handler)
     .get("/lockedResponse", () => lockedResponse(locks, "export", handler))
-    .get("/lockRoute", lockRoute("export", { locks }), handler);
+    .get("/lockRoute", lockRoute("export", { locks }, handler));
   // Replacing the global `Response` would affect everything else in the process.
   return serve(getRequestListener(app.fetch, { overrideGlobalObjects: false }));
 }

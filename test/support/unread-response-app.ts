@@ -25,7 +25,7 @@ async function createLockedResponse({ wrapper, chunkBytes }: UnreadBodyOptions):
   };
   const handler = () => new Response(new ReadableStream({ pull }));
   if (wrapper === "lockedResponse") return lockedResponse(locks, "export", handler);
-  return new Hono().get("/", lockRoute("export", { locks }), handler).request("/");
+  return new Hono().get("/", lockRoute("export", { locks }, handler)).request("/");
 }
 
 export default new Hono()

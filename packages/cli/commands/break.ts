@@ -19,7 +19,7 @@ With --yes, revokes all leases, or only the one selected by --fence. The holder 
 then, only the fencing token prevents stale writes.
 
 A once() key isn't cleared while a call with that key is running. --forget-request reads the caller's identity from
-stdin: the request's full Authorization header, or the value that your scope function returns.
+stdin: the value that your scope function returns.
 
 The reason is recorded only if you connect through the lock service, not directly to a database.
 

@@ -23,8 +23,8 @@ interface InspectOptions extends OutputOptions {
 }
 
 const EXAMPLES = `
---request reads the caller's identity from stdin: the request's full Authorization header, or the value that your
-scope function returns. If a once() key starts with a dash, prefix it with "once:".
+--request reads the caller's identity from stdin: the value that your scope function returns. If a once() key starts
+with a dash, prefix it with "once:".
 
 Examples:
   holdfast inspect deploy --watch 500ms

@@ -18,9 +18,7 @@ export async function readCallerIdentity(): Promise<string> {
     ? await promptWithoutEcho()
     : (await text(process.stdin)).replace(/\r?\n$/, "");
   if (callerIdentity === "")
-    throw usageError(
-      'stdin is empty. Pipe in the caller\'s full Authorization header, or the value your "scope" function returns.',
-    );
+    throw usageError('stdin is empty. Pipe in the value that your "scope" function returns for the caller.');
   return callerIdentity;
 }
 
@@ -28,7 +26,7 @@ async function promptWithoutEcho(): Promise<string> {
   // Without `output`, readline doesn't echo the input. Call `promptLine` before printing the prompt, so that the
   // terminal's own echo is already off when the user starts typing.
   const answer = promptLine("", { terminal: true });
-  process.stderr.write("Caller (full Authorization header, or your scope function's result): ");
+  process.stderr.write("Caller (your scope function's result): ");
   return answer.finally(() => process.stderr.write("\n"));
 }
 

@@ -37,9 +37,12 @@ const CALLS: Record<string, (options: ReturnType<typeof createOptions>) => Run> 
     return (key, work) => once(key, ({ lease }) => work(lease), { ttlMs: TTL_MS });
   },
   lockRoute(options) {
-    const lock = lockRoute((c) => c.req.path, { locks: createLocks(options), ttlMs: TTL_MS });
+    const routeOptions = { locks: createLocks(options), ttlMs: TTL_MS };
     return async (name, work) => {
-      const app = new Hono().get("*", lock, (c) => c.json(work(c.var.lease) ?? null));
+      const app = new Hono().get(
+        "*",
+        lockRoute(name, routeOptions, (c) => c.json(work(c.var.lease) ?? null)),
+      );
       const response = await app.request(`/${name}`);
       if (!response.ok) throw await response.json();
     };

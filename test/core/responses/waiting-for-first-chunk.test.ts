@@ -26,7 +26,7 @@ onEveryEngine("waiting for the first chunk of a compressed response", (f) => {
 
   it("lockRoute responds with 503 and cancels the source stream if the lease is lost", async () => {
     const [{ locks }, name, origin] = [f.client(), f.name(), silentOrigin()];
-    const response = new Hono().get("/", lockRoute(name, { locks }), origin.respond).request("/");
+    const response = new Hono().get("/", lockRoute(name, { locks }, origin.respond)).request("/");
     await origin.reading;
     await locks.forceRelease(name);
     expect((await response).status).toBe(503);

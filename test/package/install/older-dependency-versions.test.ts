@@ -51,7 +51,7 @@ describe("Holdfast installed with npm in a project with older libraries", () => 
       "route.mjs": `import fastify from "fastify";
 import { idempotent } from "holdfast/idempotency/fastify";
 let runs = 0;
-const app = fastify().post("/orders", idempotent(async () => ({ order: ++runs })));
+const app = fastify().post("/orders", idempotent(async () => ({ order: ++runs }), { scope: () => "ann" }));
 const headers = { authorization: "Bearer ann", "idempotency-key": crypto.randomUUID() };
 const send = async () => (await app.inject({ method: "POST", url: "/orders", headers, payload: {} })).body;
 console.log(await send(), await send());`,

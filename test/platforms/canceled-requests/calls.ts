@@ -1,5 +1,6 @@
 import type { ExecutionContext } from "hono";
-import { Hono, type MiddlewareHandler } from "hono";
+import { type Context, Hono } from "hono";
+import type { H } from "hono/types";
 import { cronCommands } from "../../../packages/sdk/client/cron/index.ts";
 import type { Client } from "../../../packages/sdk/client/index.ts";
 import { Redlock } from "../../../packages/sdk/compat/redlock/index.ts";
@@ -92,10 +93,12 @@ async function readOrThrow(response: Response): Promise<string> {
   return response.text();
 }
 
-function withMiddleware(createMiddleware: (connection: Connection) => MiddlewareHandler): Call["create"] {
+function withHonoRoute(
+  createHandlers: (connection: Connection, handler: (c: Context) => Promise<Response>) => [H, ...H[]],
+): Call["create"] {
   return withClient(
     (connection) =>
-      new Hono().post("/:name", createMiddleware(connection), async (c) => c.text(await connection.work())),
+      new Hono().post("/:name", ...createHandlers(connection, async (c) => c.text(await connection.work()))),
     async (app, visit) => readOrThrow(await app.fetch(postRequest(visit), {}, visit.ctx)),
   );
 }
@@ -179,13 +182,15 @@ export const CALLS: Readonly<Record<string, Call>> = {
     ),
   },
   lockRoute: {
-    create: withMiddleware(({ store }) => lockRoute((c) => c.req.path, { store, waitMs: WAIT_MS })),
+    create: withHonoRoute(({ store }, handler) => [
+      lockRoute((c: Context) => c.req.path, { store, waitMs: WAIT_MS }, handler),
+    ]),
   },
   "lockRoute with the service": {
     needsRedis: true,
-    create: withMiddleware(({ createClient }) =>
-      lockRoute((c) => c.req.path, { locks: createClient(), waitMs: WAIT_MS }),
-    ),
+    create: withHonoRoute(({ createClient }, handler) => [
+      lockRoute((c: Context) => c.req.path, { locks: createClient(), waitMs: WAIT_MS }, handler),
+    ]),
   },
   "client.request": {
     needsRedis: true,
@@ -216,7 +221,10 @@ export const CALLS: Readonly<Record<string, Call>> = {
   },
   idempotency: {
     deduplicates: true,
-    create: withMiddleware(({ store }) => idempotency({ store, scope: () => "ann", waitMs: WAIT_MS })),
+    create: withHonoRoute(({ store }, handler) => [
+      idempotency({ store, scope: () => "ann", waitMs: WAIT_MS }),
+      handler,
+    ]),
   },
   "cron.run": {
     deduplicates: true,

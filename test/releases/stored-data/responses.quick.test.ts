@@ -48,11 +48,14 @@ forEachFixture("reusedKeys", "keys of rejected requests", (f) => {
       expect((await pay(f.store, paymentRequest("forbidden"))).status).toBe(422);
     });
 
-  it("a 400 is replayed, and a corrected request runs only if the recorded build allowed that", async () => {
+  it("a 400 is replayed, and a different request gets a 422", async () => {
     expect(await (await pay(f.store, paymentRequest("invalid"))).text()).toBe("no such card");
-    const wasAllowed = f.expected.afterInvalid === 201;
-    expect((await pay(f.store, paymentRequest("invalid", correction))).status).toBe(
-      wasAllowed ? HANDLER_RAN : 422,
-    );
+    expect((await pay(f.store, paymentRequest("invalid", correction))).status).toBe(422);
   });
+
+  if (f.expected.afterInvalid === 201)
+    it("both responses are replayed if a corrected request took the key", async () => {
+      expect(await (await pay(f.store, paymentRequest("probe"))).text()).toBe("no such card");
+      expect(await (await pay(f.store, paymentRequest("probe", correction))).text()).toBe("paid");
+    });
 });

@@ -53,7 +53,9 @@ function callsOf(env: Env, ctx: Context): Record<string, () => Promise<unknown>>
     ],
     once: () => countRuns(() => createOnce({ env, waitUntil })(name, () => ++runs)),
     idempotent() {
-      const handler = idempotent((_request: Request, _env: Env, _ctx: Context) => Response.json(++runs));
+      const handler = idempotent((_request: Request, _env: Env, _ctx: Context) => Response.json(++runs), {
+        scope: () => "ada",
+      });
       const init = { method: "POST", headers: { "idempotency-key": name, authorization: "Bearer ada" } };
       return countRuns(async () =>
         (await handler(new Request("https://shop.invalid", init), env, ctx)).text(),

@@ -22,7 +22,7 @@ async function placeOrder(request: Request, serverInfo?: unknown): Promise<Respo
 }
 
 const WRAPPERS = {
-  idempotent: idempotent(placeOrder, { store, waitMs: 10_000 }),
+  idempotent: idempotent(placeOrder, { store, scope: () => "ann", waitMs: 10_000 }),
   vercelCron: vercelCron("order", (_, request, serverInfo?: unknown) => placeOrder(request, serverInfo), {
     store,
     env,

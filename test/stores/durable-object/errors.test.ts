@@ -220,7 +220,9 @@ describe("the Durable Object binding", () => {
 
   it("the error suggests durableObjectStore(env.HOLDFAST) if env has the binding but no store is passed", async () => {
     const [env, ctx] = [{ HOLDFAST: real }, { waitUntil() {} }];
-    const order = idempotent((_request: Request, _env: object, _ctx: object) => new Response());
+    const order = idempotent((_request: Request, _env: object, _ctx: object) => new Response(), {
+      scope: () => "ann",
+    });
     const calls = [
       () => createLocks({ env }).acquire("name"),
       () => cloudflareCron("report", () => {})({ cron: "0 3 * * *", scheduledTime: 0 }, env, ctx),
@@ -237,7 +239,10 @@ describe("the Durable Object binding", () => {
       const [env, ctx] = [{ HOLDFAST: real }, { waitUntil() {} }];
       if (wrapper === "cloudflareCron")
         return cloudflareCron("report", () => {}, options)({ cron: "0 3 * * *", scheduledTime: 0 }, env, ctx);
-      const order = idempotent((_request: Request, _env: object, _ctx: object) => new Response(), options);
+      const order = idempotent((_request: Request, _env: object, _ctx: object) => new Response(), {
+        ...options,
+        scope: () => "ann",
+      });
       return order(new Request("https://shop.invalid/", POST), env, ctx);
     }
     type Env = { HOLDFAST: HoldfastBinding };
@@ -270,8 +275,8 @@ describe("the Durable Object binding", () => {
   });
 
   it.each([
-    ["idempotency", () => idempotency()],
-    ["lockRoute", () => lockRoute(() => "order")],
+    ["idempotency", () => idempotency({ scope: () => "ann" })],
+    ["lockRoute", () => lockRoute("order", () => new Response())],
   ])(
     "Hono's %s middleware suggests a store function using c.env if no store is passed",
     async (name, middleware) => {

@@ -20,7 +20,7 @@ export const once: Call = (env, key) => createOnce({ env })(key, () => 1);
 
 export const request: Call = async (env, key) => {
   const headers = { authorization: "Bearer ann", "idempotency-key": key };
-  const route = idempotent(async () => Response.json({ ordered: true }), { env });
+  const route = idempotent(async () => Response.json({ ordered: true }), { env, scope: () => "ann" });
   return (await route(new Request("https://shop.example/orders", { method: "POST", headers }))).text();
 };
 

@@ -61,7 +61,7 @@ const REQUEST_TIMEOUT_MS = 5000;
  *
  * const store = (_first: unknown, env: Env) => durableObjectStore(env.HOLDFAST);
  * export default {
- *   fetch: idempotent(createOrder, { store }),
+ *   fetch: idempotent(createOrder, { store, scope: (request) => userIdOf(request) }),
  *   scheduled: cloudflareCron("report", sendReport, { store }),
  * };
  * ```

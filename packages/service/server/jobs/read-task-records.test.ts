@@ -16,7 +16,11 @@ async function shop(handler: () => Response) {
   const options = service.options();
   const { app, call } = createTestLockApp(options);
   const connection = { store: restStore(options.redis), namespace: options.namespace };
-  const wrapped = idempotent((_request: Request) => handler(), { ...connection, maxAnswerBytes: 1024 });
+  const wrapped = idempotent((_request: Request) => handler(), {
+    ...connection,
+    scope: () => "Bearer ann",
+    maxAnswerBytes: 1024,
+  });
   const headers = { authorization: "Bearer ann", "idempotency-key": "order-7" };
   async function keyWith(...scopes: Scope[]) {
     const { key: token } = await call<CreatedKey>("POST", "/v1/keys", { label: "on call", scopes });

@@ -1,6 +1,7 @@
 import { expect } from "vitest";
 import { idempotent, onceKeyOfRequest } from "../../../../packages/sdk/http/index.ts";
 import { createOnce } from "../../../../packages/sdk/once/index.ts";
+import { byAuthorization } from "../../../support/authorization-scope.ts";
 import { test, WAIT_OPTIONS } from "../browser-and-worker-fixture.ts";
 
 // Finding out why a webhook or request was skipped, and allowing it to run again.
@@ -71,6 +72,7 @@ test("an idempotent request whose handler threw is shown as interrupted, with th
 }) => {
   const handler = idempotent((_request: Request) => Promise.reject(new Error("no card reader")), {
     store: scene.store,
+    scope: byAuthorization,
   });
   const headers = { authorization: "ann", "idempotency-key": "order-8" };
   await expect(handler(new Request("https://shop.test/", { method: "POST", headers }))).rejects.toThrow();
@@ -90,7 +92,11 @@ test("a `once` key's last error is shown, even if it starts with a blank line or
   const { store } = scene;
   const failing = () => Promise.reject(new Error("\r\nno such table \r\n"));
   await expect(createOnce({ store })("query:9", failing)).rejects.toThrow();
-  const handler = idempotent((_request: Request) => new Response(null, { status: 503 }), { store });
+  const handler = idempotent((_request: Request) => new Response(null, { status: 503 }), {
+    store,
+    scope: byAuthorization,
+    remember: ({ ok }) => ok,
+  });
   const headers = { authorization: "ann", "idempotency-key": "order-503" };
   await handler(new Request("https://shop.test/", { method: "POST", headers }));
   await visit.signIn();
@@ -99,7 +105,7 @@ test("a `once` key's last error is shown, even if it starts with a blank line or
   await page.getByLabel("Full key").fill("query:9");
   await expect.poll(error, WAIT_OPTIONS).toBe("Error:\nno such table");
   await page.getByLabel("Full key").fill(await onceKeyOfRequest("ann", "order-503"));
-  await expect.poll(error, WAIT_OPTIONS).toMatch(/^Error: .*response/);
+  await expect.poll(error, WAIT_OPTIONS).toBe("Error: the key was released.");
 });
 
 test("a read-only user can look up an idempotent request but not clear it, and the Caller value is never sent", async ({
@@ -107,7 +113,10 @@ test("a read-only user can look up an idempotent request but not clear it, and t
   visit,
   page,
 }) => {
-  const handler = idempotent((_request: Request) => new Response("Paid."), { store: scene.store });
+  const handler = idempotent((_request: Request) => new Response("Paid."), {
+    store: scene.store,
+    scope: byAuthorization,
+  });
   const headers = { authorization: "Bearer s3cret", "idempotency-key": "order-7" };
   await handler(new Request("https://shop.test/", { method: "POST", headers }));
   const sentRequests: string[] = [];

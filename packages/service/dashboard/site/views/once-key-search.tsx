@@ -78,7 +78,7 @@ function SearchByRequest({ session }: { session: Session }) {
         </label>
         <label>
           <span>
-            Caller <span class="muted">(full Authorization header, or your scope function's result)</span>
+            Caller <span class="muted">(your scope function's result)</span>
           </span>
           <input name="caller" type="password" required autocomplete="off" />
         </label>
