@@ -2,19 +2,47 @@ import "reflect-metadata";
 import {
   BadRequestException,
   Body,
+  type CallHandler,
   type CanActivate,
   Controller,
   type ExecutionContext,
   Inject,
   Injectable,
-  type MiddlewareConsumer,
   Module,
-  type NestModule,
+  type NestInterceptor,
   Post,
   UseGuards,
+  UseInterceptors,
 } from "@nestjs/common";
-import type { Request, RequestHandler } from "express";
-import { idempotent } from "holdfast/idempotency/express";
+import type { Request, Response } from "express";
+import { idempotent, idempotentRun } from "holdfast/idempotency/express";
+import { tap } from "rxjs";
+
+type SignedInRequest = Request & { user?: { id: string } };
+
+/** Frees the key, so throw it only before any side effects. */
+export class InvalidInput extends BadRequestException {}
+
+/** Calls `next` if the controller should run. Otherwise, it sends the response itself. */
+const claimKey = idempotent(
+  (_request: SignedInRequest, _response: Response, next: (error?: unknown) => void) => next(),
+  { scope: (request) => request.user?.id },
+);
+
+@Injectable()
+export class Idempotency implements NestInterceptor {
+  async intercept(context: ExecutionContext, next: CallHandler) {
+    const http = context.switchToHttp();
+    const request = http.getRequest<SignedInRequest>();
+    await new Promise<void>((resolve, reject) =>
+      claimKey(request, http.getResponse(), (error) => (error ? reject(error) : resolve())),
+    );
+    const releaseIfInvalid = (error: unknown) => {
+      if (error instanceof InvalidInput) idempotentRun(request)?.release();
+    };
+    return next.handle().pipe(tap({ error: releaseIfInvalid }));
+  }
+}
 
 /** A placeholder for your service. */
 @Injectable()
@@ -30,28 +58,25 @@ export class Orders {
 @Injectable()
 export class SignedIn implements CanActivate {
   canActivate(context: ExecutionContext): boolean {
-    return context.switchToHttp().getRequest<Request>().headers.authorization !== undefined;
+    const request = context.switchToHttp().getRequest<SignedInRequest>();
+    const id = ["ann", "bob"].find((user) => request.headers.authorization === `Bearer ${user}`);
+    if (id) request.user = { id };
+    return id !== undefined;
   }
 }
 
 @Controller("orders")
 @UseGuards(SignedIn)
+@UseInterceptors(Idempotency)
 class OrdersController {
   @Inject(Orders) readonly orders!: Orders;
 
   @Post()
-  place(@Body("item") item: unknown) {
-    if (typeof item !== "string") throw new BadRequestException("item must be a string");
+  place(@Body() { item }: { item?: unknown } = {}) {
+    if (typeof item !== "string") throw new InvalidInput("item must be a string");
     return this.orders.place(item);
   }
 }
 
-/** Wraps everything downstream: guards, pipes, interceptors, the controller, and exception filters. */
-const idempotency = idempotent<RequestHandler>((_request, _response, next) => next());
-
 @Module({ controllers: [OrdersController], providers: [Orders] })
-export class OrdersModule implements NestModule {
-  configure(consumer: MiddlewareConsumer): void {
-    consumer.apply(idempotency).forRoutes(OrdersController);
-  }
-}
+export class OrdersModule {}

@@ -65,6 +65,7 @@ export const EXCLUDED_SAMPLES: Readonly<Record<string, readonly string[]>> = {
     "service-client-show-warning",
   ],
   "It needs the AI SDK's client, so chat-recipe-tools.test.ts tests it.": ["chat-stop-button"],
+  "It needs a Nest app, so nest-idempotency.test.ts tests it.": ["nestjs-validation-pipe"],
   "It needs a Durable Object, and is tested in workerd.": [
     "durable-object-admin-secret",
     "fenced-writes-durable-object",
