@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { idempotent } from "../../packages/sdk/http/index.ts";
+import { idempotent, idempotentRun } from "../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { sourcesAt } from "./fault-injection/code-samples.ts";
 
@@ -8,12 +8,15 @@ import { sourcesAt } from "./fault-injection/code-samples.ts";
 const codeOf = (id: string) => sourcesAt(id)[0]?.code ?? "";
 
 /** Runs the guide's script on a mock page. */
-function openPage(respond?: () => Response | Promise<Response>) {
+function openPage(respond?: (request: Request) => Response | Promise<Response>) {
   const state = { orders: 0, item: "book", losesResponses: false };
-  const POST = idempotent(async (_: Request) => respond?.() ?? Response.json({ order: ++state.orders }), {
-    store: memoryStore(),
-    scope: () => "guests",
-  });
+  const POST = idempotent(
+    async (request: Request) => respond?.(request) ?? Response.json({ order: ++state.orders }),
+    {
+      store: memoryStore(),
+      scope: () => "guests",
+    },
+  );
   const listeners = new Map<string, (event: object) => unknown>();
   const form = { hidden: false, addEventListener: listeners.set.bind(listeners) };
   const output = { textContent: "" };
@@ -86,4 +89,27 @@ it("the double-click sample suggests a retry after a network error or while the 
   expect(slow.output.textContent).toContain("try again");
   finished.resolve(Response.json({ order: 1 }));
   await Promise.all(clicks);
+});
+
+it("the double-click sample places the order on a retry if a rate limit released the key", async () => {
+  let isLimited = true;
+  const { output, fire } = openPage((request) => {
+    if (!isLimited) return Response.json({ order: 1 });
+    idempotentRun(request)?.release();
+    return new Response(null, { status: 429, headers: { "retry-after": "1" } });
+  });
+  await fire("submit");
+  expect(output.textContent).toContain("try again");
+  isLimited = false;
+  await fire("submit");
+  expect(output.textContent).toBe("Thank you for order 1.");
+});
+
+it("the double-click sample stops suggesting a retry once a 429 is replayed", async () => {
+  const { output, fire } = openPage(
+    () => new Response(null, { status: 429, headers: { "retry-after": "1" } }),
+  );
+  await fire("submit");
+  await fire("submit");
+  expect(output.textContent).toContain("couldn't confirm");
 });

@@ -80,6 +80,16 @@ onEveryEngine("framework samples", (f) => {
       expect((await app.POST(formRequest(key, "book"))).status).toBe(303);
     });
 
+    it("validates a rejected form again, and accepts it once it has an item", async () => {
+      const { app, work, key } = await start(name);
+      const submit = async (item: string, note: string) =>
+        (await app.POST(formRequest(key, item, { note }))).status;
+      expect([await submit("", "a"), await submit("", "b"), await submit("book", "b")]).toEqual([
+        400, 400, 303,
+      ]);
+      expect(work).toHaveBeenCalledOnce();
+    });
+
     it("places no second order if only a CSRF token changes", async () => {
       const { app, work, key } = await start(name);
       const submit = async (csrf: string) => (await app.POST(formRequest(key, "book", { csrf }))).status;

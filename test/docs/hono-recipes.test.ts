@@ -1,4 +1,5 @@
 import type { Hono } from "hono";
+import { HTTPException } from "hono/http-exception";
 import { beforeEach, expect, it, vi } from "vitest";
 import { MINUTE_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine } from "../support/fixture.ts";
@@ -17,8 +18,12 @@ const startSlowOrders = await loadSample("service-hono-timeout", {
   "timeoutMs: 10_000": "$&, lockAtMostForMs: lockOptions.maxHoldMs",
 });
 
-const post = (app: Hono, url: string, key = "order-42") =>
-  app.request(url, { method: "POST", headers: { "idempotency-key": key } });
+const post = (app: Hono, url: string, key = "order-42", order: object = { item: "book" }) =>
+  app.request(url, {
+    method: "POST",
+    headers: { "content-type": "application/json", "idempotency-key": key },
+    body: JSON.stringify(order),
+  });
 
 onEveryEngine("the Hono guide's samples", (f) => {
   useNewNamespace(f);
@@ -53,13 +58,39 @@ onEveryEngine("the Hono guide's samples", (f) => {
     expect(work).toHaveBeenCalledTimes(runs);
   });
 
-  it("a retry gets the response of a six-minute handler if both time limits are raised", async () => {
+  it("a retry gets in-progress until a six-minute handler ends if both time limits are raised", async () => {
     const work = vi.fn(() => sleep(6 * MINUTE_MS));
     const lockOptions = { maxHoldMs: 30 * MINUTE_MS };
     const { app } = await startSlowOrders({ modules: {}, globals: { work, lockOptions } });
-    expect((await post(app, "/orders")).status).toBe(504);
-    await sleep(7 * MINUTE_MS);
+    const send = async () => (await post(app, "/orders")).json();
+    expect(await send()).toMatchObject({ status: 504 });
+    await sleep(5.5 * MINUTE_MS);
+    expect(await send()).toMatchObject({ status: 409, code: "in-progress" });
+    await sleep(MINUTE_MS);
+    expect(await send()).toMatchObject({ status: 409, code: "answer-not-kept" });
+    expect(work).toHaveBeenCalledOnce();
+  });
+
+  it("/orders accepts a corrected request with the same key after the validator's 400", async () => {
+    const { app } = await routes["/orders"]({ modules: {}, globals: {} });
+    expect((await post(app, "/orders", "order-42", {})).status).toBe(400);
+    expect(await (await post(app, "/orders")).json()).toEqual({ ordered: "book" });
+  });
+
+  it("/orders accepts a retry with the same key if the first request found the lock held", async () => {
+    const work = vi.fn(() => sleep(2000));
+    const { app } = await startSlowOrders({ modules: {}, globals: { work, lockOptions: {} } });
+    const holder = post(app, "/orders", "order-41");
+    await vi.waitFor(() => expect(work).toHaveBeenCalled());
+    expect(await (await post(app, "/orders")).json()).toMatchObject({ code: "held" });
+    await holder;
     expect((await post(app, "/orders")).status).toBe(201);
+  });
+
+  it("/orders doesn't run again if it throws a 429 after its work", async () => {
+    const work = vi.fn().mockRejectedValueOnce(new HTTPException(429));
+    const { app } = await startSlowOrders({ modules: {}, globals: { work, lockOptions: {} } });
+    expect([(await post(app, "/orders")).status, (await post(app, "/orders")).status]).toEqual([429, 429]);
     expect(work).toHaveBeenCalledOnce();
   });
 });

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { createServer, request, type Server } from "node:http";
+import { createServer, type IncomingMessage, request, type Server } from "node:http";
 import { duplexPair } from "node:stream";
 import { text } from "node:stream/consumers";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
@@ -8,6 +8,12 @@ import { sourcesAt } from "./fault-injection/code-samples.ts";
 import { writePageModules } from "./write-snippet-modules.ts";
 
 // Runs the idempotency guide's routes verbatim under virtual time.
+
+const headersForAnn = () => ({
+  authorization: "Bearer ann",
+  "content-type": "application/json",
+  "idempotency-key": crypto.randomUUID(),
+});
 
 const { path, write } = writePageModules(["docs/guides/idempotency.md"]);
 
@@ -49,10 +55,14 @@ onEveryEngine("the idempotency guide", (f) => {
   beforeEach(() => {
     vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
     vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
+    vi.stubGlobal("userIdOf", ({ headers }: IncomingMessage) =>
+      headers.authorization?.replace("Bearer ", ""),
+    );
     vi.spyOn(console, "log").mockImplementation(() => {});
   });
   afterEach(() => {
     vi.unstubAllEnvs();
+    vi.unstubAllGlobals();
     vi.restoreAllMocks();
   });
 
@@ -69,12 +79,26 @@ onEveryEngine("the idempotency guide", (f) => {
   });
 
   describe.each(Object.entries(ROUTES))("%s", (_, load) => {
+    it("returns 401 and then accepts the same key if the user wasn't signed in", async () => {
+      const post = await load();
+      const headers = { "content-type": "application/json", "idempotency-key": crypto.randomUUID() };
+      const order = (credentials = {}) => post({ ...headers, ...credentials }, '{"item":"book"}');
+      expect([await order(), await order({ authorization: "Bearer ann" })]).toEqual([401, 201]);
+    });
+
+    it("returns 422 if a key that placed an order comes back with another item", async () => {
+      const post = await load();
+      const headers = headersForAnn();
+      const order = (item: string) => post(headers, JSON.stringify({ item }));
+      expect([await order("book"), await order("lamp"), await order("book")]).toEqual([201, 422, 201]);
+    });
+
     it.each([undefined, "null", "{}", "{"])(
       "returns 400 and then accepts the corrected request if the body is %s",
       async (body) => {
         const post = await load();
-        const headers = { authorization: "Bearer ann", "idempotency-key": crypto.randomUUID() };
-        const json = { ...headers, "content-type": "application/json" };
+        const json = headersForAnn();
+        const { "content-type": _type, ...headers } = json;
         expect([await post(body ? json : headers, body), await post(json, '{"item":"book"}')]).toEqual([
           400, 201,
         ]);

@@ -1,7 +1,6 @@
 import { DatabaseSync } from "node:sqlite";
 import type { Context, Hono, MiddlewareHandler } from "hono";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { headersForAnn } from "../http/payment-app.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { loadRecipe } from "./fault-injection/load-recipe.ts";
 
@@ -12,9 +11,12 @@ const load = (id: string, edits: Record<string, string> = {}) =>
 const startFetchRoute = await load("idempotency-transaction");
 const startBank = await load("sql-transactions", { "length: 20": "length: 0" });
 const startHonoApp = await load("service-hono-timeout", {
-  "// Other middleware goes here.": "transaction,",
+  "lockRoute(": "transaction, lockRoute(",
   "return c.json": "await insertOrder(); return c.json",
 });
+
+const withUser = { modules: {}, globals: { userIdOf: () => "ann" } };
+const newHeaders = () => ({ "content-type": "application/json", "idempotency-key": crypto.randomUUID() });
 
 const GUIDE_TIMEOUT_MS = 10_000;
 const sleep = (ms = 0) => ms > 0 && new Promise((resolve) => setTimeout(resolve, ms));
@@ -56,7 +58,7 @@ async function orderAndRetry(delays: Delays, shouldRollBack: (c: Context) => unk
     await sleep(delays.onError);
     return "getResponse" in error ? error.getResponse() : c.text("failed", 500);
   });
-  const request = { method: "POST", headers: headersForAnn() };
+  const request = { method: "POST", headers: newHeaders(), body: '{"item":"book"}' };
   await (await app.request("/orders", request)).text();
   await sleep(GUIDE_TIMEOUT_MS);
   const { status } = await app.request("/orders", request);
@@ -78,8 +80,8 @@ onEveryEngine("transactions in the idempotency samples", (fixture) => {
 
   describe("the fetch handler", () => {
     async function startShop() {
-      const { POST, db } = await startFetchRoute({ modules: {}, globals: {} });
-      const request = { method: "POST", headers: headersForAnn(), body: "book".repeat(5000) };
+      const { POST, db } = await startFetchRoute(withUser);
+      const request = { method: "POST", headers: newHeaders(), body: "book".repeat(5000) };
       /** Returns the response's status or the error's message. */
       const send = (): Promise<number | string> =>
         POST(new Request("https://shop.test/orders", request)).then(
@@ -103,8 +105,8 @@ onEveryEngine("transactions in the idempotency samples", (fixture) => {
     });
 
     it("confirms the saved item if a released key comes back with another one", async () => {
-      const { POST } = await startFetchRoute({ modules: {}, globals: {} });
-      const init = { method: "POST", headers: headersForAnn() };
+      const { POST } = await startFetchRoute(withUser);
+      const init = { method: "POST", headers: newHeaders() };
       const order = (body: string) => POST(new Request("https://shop.test/orders", { ...init, body }));
       vi.spyOn(Response, "json").mockImplementationOnce(() => {
         throw new Error("failed after the commit");
@@ -145,7 +147,7 @@ onEveryEngine("transactions in the idempotency samples", (fixture) => {
   });
 
   const slowMs = GUIDE_TIMEOUT_MS + 1000;
-  describe.each<[string, Delays, object]>([
+  describe.each<[string, Delays, { status: number; rows: number }]>([
     ["nothing is slow", {}, { status: 201, rows: 1 }],
     ["BEGIN is slow", { begin: slowMs }, { status: 409, rows: 0 }],
     ["the handler is slow", { handler: slowMs }, { status: 409, rows: 0 }],
@@ -158,8 +160,8 @@ onEveryEngine("transactions in the idempotency samples", (fixture) => {
       expect(await orderAndRetry(delays, (c) => c.error)).toEqual(outcome);
     });
 
-    it("a retry gets a 201 when middleware always commits", async () => {
-      expect(await orderAndRetry(delays, () => false)).toEqual({ status: 201, rows: 1 });
+    it("a retry gets a 201 only without a timeout when middleware always commits", async () => {
+      expect(await orderAndRetry(delays, () => false)).toEqual({ status: outcome.status, rows: 1 });
     });
 
     it("a retry gets an error when the commit fails", async () => {

@@ -18,8 +18,11 @@ const callJob: Call = (job, work, keep) => createCron().run({ job, occurrence: "
 const callIsFirst: Call = async (key, work, { keepForMs }) =>
   (await isFirst(key, { forMs: keepForMs as number })) && work();
 const callIdempotent: Call = async (key, work, keep) => {
-  const headers = { authorization: "Bearer ann", "idempotency-key": key };
-  const POST = idempotent(async (_: Request) => Response.json({ result: work() }), keep);
+  const headers = { "idempotency-key": key };
+  const POST = idempotent(async (_: Request) => Response.json({ result: work() }), {
+    ...keep,
+    scope: () => "ann",
+  });
   return POST(new Request("https://shop.test/orders", { method: "POST", headers }));
 };
 const APIS = Object.entries({

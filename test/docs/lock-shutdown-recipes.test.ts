@@ -69,6 +69,14 @@ onEveryEngine("graceful shutdown in the locks guides", (f) => {
     },
   );
 
+  it("the server accepts a corrected order with the same key after a 400", async () => {
+    const http = (await start()).app.serve(3000, async () => "parcel");
+    const mistaken = new Caller();
+    vi.spyOn(mistaken, "event", "get").mockReturnValue({ ...mistaken.event, order: "" });
+    expect((await mistaken.send(http, "/shipments")).status).toBe(400);
+    expect((await new Caller().send(http, "/shipments")).status).toBe(201);
+  });
+
   it("the server books one parcel if an order is sent again after 29 days", async () => {
     const book = vi.fn(async () => "parcel");
     const http = (await start()).app.serve(3000, book);

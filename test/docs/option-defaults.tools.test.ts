@@ -74,7 +74,10 @@ const documentedFor = (name: string) => options.find((option) => option.name ===
 
 it.each<[string, DefaultValue]>([
   ["OnceOptions.ttlMs", oncePlan.ttlMs],
-  ["IdempotentOptions.fingerprintHeaders", checkOptions("idempotent", {}).fingerprintHeaders.join()],
+  [
+    "IdempotentOptions.fingerprintHeaders",
+    checkOptions("idempotent", { scope: () => "ann" }).fingerprintHeaders.join(),
+  ],
   ["CampaignOptions.ttlMs", renewed.ttlMs],
   ["LatchWaitOptions.waitMs", usual.waitMs],
 ])("the documented default of %s matches the value that the code computes", (name, value) => {

@@ -47,6 +47,7 @@ it("the Next.js orders route places one order per customer if the shop accepts a
   expect(await order("ann")).toEqual([503, 1]);
   expect(await order("ann")).toEqual([201, 1]);
   expect(await order("bob")).toEqual([201, 2]);
+  expect(await order("mallory")).toEqual([401, 2]);
 });
 
 it("the locks guide's server returns 503 for new requests on open connections during shutdown", async () => {

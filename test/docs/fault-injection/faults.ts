@@ -36,8 +36,7 @@ const failingWork =
     if (fault === "throw") expect(reports(), "the cause is swallowed").toContain(PROVIDER_ERROR_MESSAGE);
     await sleep(1000);
     await call();
-    const isFinal = row.neverRetries === "after a throw" ? fault === "throw" : row.neverRetries;
-    expect(provider.done, "the work of the next try").toBe(isFinal ? 0 : 1);
+    expect(provider.done, "the work of the next try").toBe(row.neverRetries ? 0 : 1);
   };
 
 const outageBefore =

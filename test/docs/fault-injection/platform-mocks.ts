@@ -130,6 +130,7 @@ export function mockEnvironment(
       locks: createLocks(),
       placeOrder: callProvider,
       sendReminders: work,
+      userIdOf: () => "ann",
       work,
     },
   };

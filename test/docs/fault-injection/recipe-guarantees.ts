@@ -43,7 +43,7 @@ export interface RecipeSpec {
   /** Initial Redis data. */
   readonly data?: Readonly<Record<string, string>>;
   /** Failed operations aren't retried. */
-  readonly neverRetries?: true | "after a throw";
+  readonly neverRetries?: true;
   /** A slow operation keeps running, but its caller gets an error. */
   readonly timesOut?: true;
   /** A duplicate returns without an error while the original is still running. */
@@ -93,6 +93,8 @@ const insertWorkInto = (head: string) =>
     head,
     `async ${head.replace("async ", "")} ${head.endsWith("{") ? "await work();" : "(await work()) ??"}`,
   );
+/** Satisfies a placeholder for authentication, which reads the token with this expression. */
+const signInAsAnn = (readToken: string) => edit(readToken, '"Bearer ann"');
 const skipFault = (fault: keyof typeof FAULTS, reason: string) => ({ skippedFaults: { [fault]: reason } });
 
 const neverRetries = { neverRetries: true } as const;
@@ -157,13 +159,13 @@ export const RECIPES: Readonly<Record<string, RecipeSpec>> = {
   "examples/next/app/checkout/route.ts": once(postForm, neverRetries),
   "examples/next/app/cron/report/route.ts": job(get),
   "examples/next/app/invoices/[id]/pay/route.ts": once(post),
-  "examples/next/app/orders/route.ts": once(post, { neverRetries: "after a throw" }),
+  "examples/next/app/orders/route.ts": once(post, signInAsAnn('request.headers.get("authorization")')),
   "examples/next/app/qstash/report/route.ts": once(post),
   "examples/next/app/stock/page.tsx": serialized((app) => app.Stock(), insertWorkInto("async (lease) =>")),
   "examples/node-servers/src/express.ts": once(callNodeServer()),
   "examples/node-servers/src/fastify.ts": once(callNodeServer(), edit('level: "error"', 'level: "error", stream: { write: console.error }')),
   "examples/node-servers/src/nest.ts": once(callNodeServer(), edit('["error", "warn"]', "console"), edit("app.enableShutdownHooks();", "")),
-  "examples/node-servers/src/nest-orders.ts": once(callNodeServer("/orders"), nestBootstrap("OrdersModule"), insertWorkBefore("return { order"), neverRetries),
+  "examples/node-servers/src/nest-orders.ts": once(callNodeServer("/orders"), nestBootstrap("OrdersModule"), insertWorkBefore("return { order"), signInAsAnn("request.headers.authorization"), neverRetries),
   "examples/one-editor/server/locks.ts": serialized(requestViaService("service")),
   "examples/schedulers/src/croner.ts": job(fireCronTick, dailySchedule, skipsDuplicates),
   "examples/schedulers/src/node-cron.ts": job(fireCronTick, dailySchedule, skipsDuplicates),
@@ -223,7 +225,7 @@ export const RECIPES: Readonly<Record<string, RecipeSpec>> = {
   "durable-object-get-locks": serialized((app) => app.getLocks().request("42", work), noNamespace),
   "durable-object-once-in-both": once((app, { id }) => app.onceInBoth(app.newOnce, app.oldOnce, id, work), twoNamespaces, threeDayDedupe, noNamespace),
   "first-warn-of-full-disk": once((app, { id }) => app.warnOfFullDisk(id), insertWorkBefore("emails++"), neverRetries, skipsDuplicates, shortDedupe),
-  "idempotency-ordering": once(post, insertWorkBefore('console.log("ordering"'), neverRetries),
+  "idempotency-ordering": once(post, insertWorkBefore('console.log("ordering"'), signInAsAnn('request.headers.get("authorization")'), neverRetries),
   "idempotency-transaction": once(post, insertWorkBefore('db.exec("BEGIN")')),
   "idempotency-tenant-scope": once(post, edit("authenticate(request)", '{ tenantId: "acme", userId: "ann" }'), neverRetries),
   "idempotency-execution-context": once(callWorker, neverRetries),
@@ -280,7 +282,7 @@ export const RECIPES: Readonly<Record<string, RecipeSpec>> = {
   "migrating-redlock": serialized(asScript, insertWorkBefore("console.log"), noNamespace),
   "migrating-upstash-lock": serialized(asScript, insertWorkBefore("console.log"), skipsDuplicates, notRenewed),
 
-  "service-hono-once-per-key": once(callHonoApp("/payments"), edit("(c) => {", "async (c) => {"), insertWorkBefore("return c.json"), neverRetries, timesOut),
+  "service-hono-once-per-key": once(callHonoApp("/payments"), edit("(c) => c.json", "async (c) => (await work()) ?? c.json"), neverRetries, timesOut),
   "service-hono-timeout": once(callHonoApp("/orders"), insertWorkBefore("return c.json"), neverRetries, timesOut),
   "service-hono-lock-route": serialized(callHonoApp("/invoices/42/pay"), edit("(c) => c.json", "async (c) => (await work()) ?? c.json"), timesOut),
   "service-hono-lock-service": serialized(requestViaService("default")),

@@ -11,8 +11,13 @@ async function formKey(request: Request) {
 // Handles a plain HTML form. Its hidden `key` field gets a new value each time the form is rendered.
 export const POST = idempotent(
   async (request: Request) => {
-    const body = JSON.stringify({ item: (await request.formData()).get("item") });
-    idempotentRun(request)?.commit();
+    const item = (await request.formData()).get("item");
+    if (!item) {
+      // Nothing was ordered, so the customer can submit this form again.
+      idempotentRun(request)?.release();
+      return new Response("Enter an item.", { status: 400 });
+    }
+    const body = JSON.stringify({ item });
     const order = await fetch(`${process.env.SHOP_URL}/orders`, { method: "POST", body });
     if (!order.ok) throw new Error(`the shop answered ${order.status}`);
     return Response.redirect(`${process.env.SHOP_URL}/thanks/${await order.text()}`, 303);
