@@ -1,6 +1,7 @@
 import type { IncomingMessage, OutgoingHttpHeaders, ServerResponse } from "node:http";
 import { withResolvers } from "../../core/promise-with-resolvers.ts";
 import type { NotInferred } from "../../runs/no-infer.ts";
+import { isResponse } from "../../runs/results/classify-response.ts";
 import { idempotentRun } from "../idempotent-handler-context.ts";
 import type { ParsedRequest } from "../node/convert-incoming-request.ts";
 import { handleOnNode, type NodeHandler, type NodeOptions } from "../node/handle-idempotent-request.ts";
@@ -17,7 +18,7 @@ interface Request extends ParsedRequest {
 interface Reply {
   readonly raw: ServerResponse;
   readonly sent: boolean;
-  send(): unknown;
+  send(payload?: unknown): unknown;
   then(...callbacks: unknown[]): unknown;
   getHeaders(): OutgoingHttpHeaders;
 }
@@ -47,14 +48,21 @@ export function idempotent<Handler extends NodeHandler>(
 
   async function wrappedHandler(this: unknown, request: Request, reply: Reply): Promise<unknown> {
     const replyAwaited = withResolvers();
+    const streamSent = withResolvers();
     let isReplyAwaited = false;
     // Awaiting the reply waits for it to be sent, so a handler that does so is no longer working.
-    const { then } = reply;
+    const { then, send } = reply;
     // biome-ignore lint/suspicious/noThenProperty: the reply is already a thenable
     reply.then = (...callbacks) => {
       isReplyAwaited = true;
-      replyAwaited.resolve();
+      // A sent reply makes nobody wait, and this call may come from an error handler that returned it.
+      if (!reply.sent) replyAwaited.resolve();
       return then.apply(reply, callbacks);
+    };
+    // After a disconnect, Fastify may cancel a stream without writing, and then end the response as if it were empty.
+    reply.send = (body) => {
+      if (isStream(body)) streamSent.resolve();
+      return send.call(reply, body);
     };
     const payload = await handleOnNode(guard, {
       args: [request, reply],
@@ -64,6 +72,7 @@ export function idempotent<Handler extends NodeHandler>(
       needsExplicitHead: true,
       hasTimedOut: () => hasTimedOut(request),
       handlerIdle: replyAwaited.promise,
+      streamSent: streamSent.promise,
       callHandler: () => {
         const result = handler.call(this, request, reply);
         // A non-async handler may send later. Awaiting the reply prevents Fastify from sending an empty response.
@@ -77,6 +86,12 @@ export function idempotent<Handler extends NodeHandler>(
     return payload;
   }
   return wrappedHandler as Handler;
+}
+
+/** Fastify also streams the body of a `Response`. */
+function isStream(payload: unknown): boolean {
+  const { pipe, getReader } = Object(isResponse(payload) ? payload.body : payload);
+  return typeof (pipe ?? getReader) === "function";
 }
 
 /**

@@ -42,3 +42,23 @@ it.each<[string, string, ParsedRequest, string]>([
     expect((await computeFingerprints(head, ["content-type"], body)).exact).toEqual([stored]);
   },
 );
+
+// ad821b55 saw only the second value in each row.
+it.each<[string, ParsedRequest, ParsedRequest]>([
+  ["rawBody", { rawBody: "a=1" }, { body: "" }],
+  ["URLSearchParams", { body: new URLSearchParams("a=1") }, { body: {} }],
+  ["a nested Map", { body: { tags: new Map([["a", 1]]) } }, { body: { tags: {} } }],
+])(
+  "a body in %s gets a new fingerprint, and still matches the one from earlier releases",
+  async (_, parsed, seen) => {
+    const headers = new Headers({ "content-type": "application/json", "content-length": "3" });
+    const head = { method: "POST", url: "http://localhost/", headers, signal: new AbortController().signal };
+    const request = { readableDidRead: true } as IncomingMessage;
+    async function fingerprintsOf(fields: ParsedRequest) {
+      const body = await describeParsedBody(request, head, fields, { unread: 100, parsed: 100 });
+      return (await computeFingerprints(head, ["content-type"], body)).exact;
+    }
+    const [stored] = await fingerprintsOf(seen);
+    expect(await fingerprintsOf(parsed)).toEqual([expect.not.stringMatching(`${stored}`), stored]);
+  },
+);

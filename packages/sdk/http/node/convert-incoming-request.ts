@@ -1,4 +1,5 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
+import type { Bytes } from "../body-streams.ts";
 import {
   type BodyLimits,
   bodyTooLargeProblem,
@@ -40,6 +41,9 @@ export function toRequestHead(
   };
 }
 
+/** Bodies that a wrapper has put back. To an inner wrapper, they look as if middleware had read them. */
+const peekedBodies = /* @__PURE__ */ new WeakMap<IncomingMessage, Bytes>();
+
 /**
  * Bodies are compared in parsed form, or as raw bytes if reading is left to the handler.
  *
@@ -60,12 +64,19 @@ export async function describeParsedBody(
   const maxBytes = isBodyUnread ? limits.unread : limits.parsed;
   const contentLength = Number(requestHead.headers.get("content-length"));
   if (contentLength > maxBytes) throw bodyTooLargeProblem(maxBytes);
-  if (isBodyUnread) return describeBody(requestHead, await peekBody(request, maxBytes, requestHead.signal));
+  if (isBodyUnread) {
+    const bytes = await peekBody(request, maxBytes, requestHead.signal);
+    peekedBodies.set(request, bytes);
+    return describeBody(requestHead, bytes);
+  }
   const uploads = await describeUploads(isMultipart(requestHead) ? [file, files] : []);
+  const hasRawBody = typeof rawBody === "string" || rawBody instanceof Uint8Array;
+  // An empty object may be Express 4's placeholder, so prefer the bytes. A form's bytes change on every retry.
   const isBodyHidden =
-    hasBody && !isBodyParsed && uploads.whole.length === 0 && !mayBeEmpty(request, requestHead, parsedBody);
-  if (isBodyHidden && typeof rawBody !== "string" && !(rawBody instanceof Uint8Array))
-    throw incomparableBodyError("middleware read the body without setting request.body");
+    hasBody &&
+    !isBodyParsed &&
+    uploads.whole.length === 0 &&
+    ((hasRawBody && !isMultipart(requestHead)) || !mayBeEmpty(request, requestHead, parsedBody));
   const texts = bodyToText(parsedBody, isMultipart(requestHead));
   const describe = (contents: string | Uint8Array, uploadFields: readonly unknown[]): RequestBody =>
     isMultipart(requestHead) && typeof contents === "string"
@@ -73,6 +84,11 @@ export async function describeParsedBody(
       : {
           bytes: typeof contents === "string" ? new TextEncoder().encode(contents) : new Uint8Array(contents),
         };
+  if (isBodyHidden && !hasRawBody) {
+    const bytes = peekedBodies.get(request);
+    if (!bytes) throw incomparableBodyError("middleware read the body without setting request.body");
+    return { ...(await describeBody(requestHead, bytes)), partial: describe(texts.partial, []) };
+  }
   const contents = isBodyHidden ? (rawBody as string | Uint8Array) : texts.whole;
   if (contentLength === 0 && hasBody && Buffer.byteLength(contents) > maxBytes)
     throw bodyTooLargeProblem(maxBytes);

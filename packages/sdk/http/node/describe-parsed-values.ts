@@ -72,13 +72,13 @@ function findCollections(parsedBody: unknown): unknown[][] {
 }
 
 /**
- * Describes each file by its name, size, and contents. Paths are left out, because they change on every retry.
+ * Describes each file by its field, name, size, and contents. Paths are left out, because they change on every retry.
  *
  * @throws HoldfastError `invalid-argument` if a file is neither in memory nor on disk.
  */
 export async function describeUploads(uploads: unknown): Promise<Descriptions<unknown[]>> {
   const descriptions = { whole: [] as unknown[], partial: [] as unknown[] };
-  for (const upload of findUploads(uploads)) {
+  for (const [upload, field] of findUploads(uploads)) {
     const { name, originalname = name, size, data, buffer = data } = upload;
     const bufferHash =
       buffer instanceof Uint8Array ? createHash("sha256").update(buffer).digest("hex") : null;
@@ -87,18 +87,21 @@ export async function describeUploads(uploads: unknown): Promise<Descriptions<un
     const hash = isInMemory
       ? bufferHash
       : await hashFile(upload.tempFilePath ?? upload.filepath ?? upload.path);
-    descriptions.whole.push([originalname ?? upload.originalFilename, size, hash]);
+    descriptions.whole.push([originalname ?? upload.originalFilename, size, hash, ...(field ? [field] : [])]);
     descriptions.partial.push([originalname, size, bufferHash]);
   }
   return descriptions;
 }
 
 /** Finds files in lists and maps. Some storage engines report no size, but multer always sets `originalname`. */
-function findUploads(uploads: unknown): Record<string, unknown>[] {
+function findUploads(uploads: unknown, field?: unknown): [upload: Record<string, unknown>, field: unknown][] {
   if (typeof uploads !== "object" || uploads === null) return [];
   const fields = uploads as Record<string, unknown>;
   const isFile = typeof fields.size === "number" || typeof fields.originalname === "string";
-  return isFile ? [fields] : Object.values(uploads).flatMap(findUploads);
+  if (isFile) return [[fields, fields.fieldname ?? field]];
+  return Object.entries(fields).flatMap(([key, value]) =>
+    findUploads(value, Array.isArray(uploads) ? field : key),
+  );
 }
 
 async function hashFile(path: unknown): Promise<string> {

@@ -6,7 +6,7 @@ import {
   overrideMembers,
   redirectToScratchResponse,
 } from "./patch-response-object.ts";
-import { type ResponseHead, readResponseHead } from "./response-status-and-headers.ts";
+import { contentLengthOf, type ResponseHead, readResponseHead } from "./response-status-and-headers.ts";
 import type { OutputMethods } from "./send-response.ts";
 
 // Node handlers write their response, whereas fetch handlers return one. Each call is forwarded unchanged, and whatever
@@ -20,6 +20,8 @@ export interface RecordedResponse extends ResponseHead {
 export interface ResponseRecording {
   /** Resolves when the response starts, or to `undefined` if it's interrupted first. */
   readonly started: Promise<RecordedResponse | undefined>;
+  /** Marks the body as a stream, which a disconnect interrupts. */
+  markStreaming(): void;
   /** Marks the handler as failed. A response that already started won't be completed. */
   fail(): void;
   /** Stops recording. Has no effect once the response has ended. */
@@ -44,7 +46,10 @@ export function startRecording(response: ServerResponse, outputMethods: OutputMe
     },
   });
   let isStreaming = false;
-  let isClosed = Boolean(response.closed);
+  // An HTTP/2 response has no `closed`.
+  let isClosed = Boolean(response.closed ?? Object(response).stream?.destroyed);
+  /** How much of the Content-Length is left to write. */
+  let remainingBytes = Number.NaN;
   let hasResponseStarted = false;
   let hasResponseEnded = false;
   let isEndAllowed = false;
@@ -58,12 +63,17 @@ export function startRecording(response: ServerResponse, outputMethods: OutputMe
     responseHead: ResponseHead | undefined,
     [chunk, encoding]: readonly unknown[] = [],
   ): void {
-    if (responseHead) responseStarted.resolve({ ...responseHead, body });
+    if (responseHead) {
+      responseStarted.resolve({ ...responseHead, body });
+      remainingBytes = contentLengthOf(responseHead);
+    }
     hasResponseStarted = true;
     if (!bodyController || !(typeof chunk === "string" || chunk instanceof Uint8Array)) return;
     const charset = typeof encoding === "string" ? (encoding as BufferEncoding) : "utf8";
     // Copy the chunk, because the handler may reuse its buffer.
-    bodyController.enqueue(new Uint8Array(typeof chunk === "string" ? Buffer.from(chunk, charset) : chunk));
+    const bytes = new Uint8Array(typeof chunk === "string" ? Buffer.from(chunk, charset) : chunk);
+    remainingBytes -= bytes.length;
+    bodyController.enqueue(bytes);
   }
   const headIfFirstWrite = (args?: unknown[]) =>
     hasResponseStarted ? undefined : readResponseHead(response, args);
@@ -83,7 +93,8 @@ export function startRecording(response: ServerResponse, outputMethods: OutputMe
   // This must come before any listener that ends the response.
   response.prependOnceListener("close", () => {
     isClosed = true;
-    if (isStreaming) interrupt();
+    // If an outer wrapper or timeout ended the response without these methods, the end will never be recorded.
+    if (isStreaming || response.writableEnded) interrupt();
   });
 
   const flushHeaders = response.flushHeaders?.bind(response);
@@ -104,8 +115,9 @@ export function startRecording(response: ServerResponse, outputMethods: OutputMe
       if (hasResponseEnded) return outputMethods.write(...args);
       const responseHead = headIfFirstWrite();
       const canWriteMore = outputMethods.write(...args);
-      markStreaming();
       recordWrite(responseHead, args);
+      // Many Fastify versions send a whole body with `write`.
+      if (remainingBytes !== 0) markStreaming();
       return canWriteMore;
     },
     end(...args: unknown[]) {
@@ -145,6 +157,7 @@ export function startRecording(response: ServerResponse, outputMethods: OutputMe
 
   return {
     started: responseStarted.promise,
+    markStreaming,
     fail: () => void (hasResponseStarted && interrupt()),
     interrupt,
     allowEnd() {

@@ -22,6 +22,11 @@ export function readResponseHead(
   return { status: Number(status), headers: [...headersOf(response), ...addedHeaders] };
 }
 
+/** Returns `NaN` if there's no Content-Length. */
+export function contentLengthOf({ headers }: ResponseHead): number {
+  return Number(headers.filter(([name]) => /^content-length$/i.test(String(name))).at(-1)?.[1]);
+}
+
 export function toHeaders(pairs: ResponseHead["headers"]): Headers {
   const headers = new Headers();
   for (const [name, value] of pairs)

@@ -21,6 +21,8 @@ export interface NodeHandlerCall {
   callHandler(forward: (error: unknown, next: () => void) => void): unknown;
   /** Resolves if the handler's promise is only waiting for the response to be sent. */
   readonly handlerIdle?: Promise<void>;
+  /** Resolves if the handler gives the framework a stream to send. */
+  readonly streamSent?: Promise<void>;
   /** Whether the framework's own timeout has fired. */
   hasTimedOut(): boolean;
 }
@@ -33,18 +35,21 @@ export interface TrackedNodeHandler extends TrackedHandler {
 }
 
 export function trackHandler(
-  { response: nodeResponse, callHandler, handlerIdle, hasTimedOut }: NodeHandlerCall,
+  { response: nodeResponse, callHandler, handlerIdle, streamSent, hasTimedOut }: NodeHandlerCall,
   outputMethods: OutputMethods,
   rules: ResponseStorageRules,
   lostSignal: AbortSignal,
 ): TrackedNodeHandler {
   const recording = startRecording(nodeResponse, outputMethods);
   lostSignal.addEventListener("abort", recording.interrupt);
+  void streamSent?.then(recording.markStreaming);
   let handlerError: unknown;
 
   function forward(error: unknown, next: () => void): void {
     handlerError ||= error;
     if (error) recording.fail();
+    // `pipeline` throws this instead of streaming if the client has left.
+    if (Object(error).code === "ERR_STREAM_UNABLE_TO_PIPE") recording.markStreaming();
     // Express closes the connection when it gets an error after a response.
     recording.afterEnd(next);
   }
