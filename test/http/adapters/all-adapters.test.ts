@@ -131,15 +131,11 @@ describe.each(Object.entries(SERVERS))("an idempotent route in %s", (form, start
     expect([await send(item), item.orders]).toEqual(["422 key-reused", 1]);
   });
 
-  it("reruns the handler after a 429, but replays a 500", async () => {
+  it.each([400, 429, 500, 503])("replays the handler's %i", async (status) => {
     const item = shop.add((response, order) =>
-      response.writeHead(order === 1 ? 429 : 500).end(String(order)),
+      response.writeHead(status, { "content-type": "application/json" }).end(String(order)),
     );
-    expect([await send(item), await retry(item), await retry(item)]).toEqual([
-      "429 1",
-      "500 2",
-      "500 2 replayed",
-    ]);
+    expect([await send(item), await retry(item)]).toEqual([`${status} 1`, `${status} 1 replayed`]);
   });
 
   it("doesn't rerun the handler on retry after it throws", async () => {

@@ -14,6 +14,7 @@ import { headersForAnn } from "../payment-app.ts";
 
 interface Options {
   readonly store: Store;
+  readonly scope: () => string;
   readonly waitMs: number;
   readonly maxRequestBytes?: number;
 }
@@ -70,7 +71,7 @@ onRealEngine("maxRequestBytes in the idempotency wrappers", (fixture) => {
     /** Returns a function that uploads a large body made of one character, always with the same key. */
     async function uploader(start: Start, type: string, limit: Partial<Options> = {}) {
       const store = restStore({ url: fixture.gateway.url, token: TOKEN });
-      const url = await start({ store, waitMs: 10_000, ...limit });
+      const url = await start({ store, scope: () => "ann", waitMs: 10_000, ...limit });
       const headers = { ...headersForAnn(), "content-type": type };
       return async (character: string) => {
         const blob = new Blob([`["${character.repeat(SIZE)}"]`]);

@@ -1,65 +1,122 @@
 import { once } from "node:events";
+import type { RequestListener, ServerResponse } from "node:http";
 import { connect, createServer } from "node:http2";
 import type { AddressInfo } from "node:net";
 import { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
+import { pipeline } from "node:stream/promises";
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import express, { type RequestHandler } from "express";
-import { fastify, type RouteHandlerMethod } from "fastify";
-import { describe, expect, it, onTestFinished } from "vitest";
+import { type FastifyReply, fastify, type RouteHandlerMethod } from "fastify";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { idempotent } from "../../../packages/sdk/http/express/index.ts";
 import { idempotent as idempotentRoute } from "../../../packages/sdk/http/fastify/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../support/event-order.ts";
 import { serve } from "../../support/http-server.ts";
 import { headersForAnn } from "../payment-app.ts";
+import { summarize } from "./express-and-fastify-helpers.ts";
 
 // Tests what a handler on Node's server sees when its client disconnects, and what the retry receives.
 
-const options = { store: memoryStore(), waitMs: 10_000 };
+const options = { store: memoryStore(), scope: () => "ann", waitMs: 10_000 };
 
-const READERS: Record<string, RequestHandler> = {
-  "a parser": express.text({ type: "*/*" }),
-  events(request, _response, next) {
-    request.body = "";
-    request.on("data", (chunk) => (request.body += chunk)).on("end", next);
-  },
-  async "a loop"(request, _response, next) {
-    request.body = await text(request);
-    next();
-  },
-};
+/** Makes the client leave, and resolves once the response has closed. */
+type Leave = (response: ServerResponse) => Promise<unknown>;
 
-describe.each([true, false])("idempotent() in Express with compareBody: %s", (compareBody) => {
-  it.each(Object.entries(READERS))(
-    "keeps the request body readable after the client disconnects (read using %s)",
-    async (_, read) => {
-      const leave = new AbortController();
-      const closed = gate();
-      let orders = 0;
-      const lookUpUser: RequestHandler = async (request, _response, next) => {
-        request.once("close", closed.open);
-        while (!request.complete) await nextTurn();
-        leave.abort();
-        await new Promise((resolve) => request.socket.once("close", resolve));
-        next();
-      };
-      const router = express
-        .Router()
-        .use(lookUpUser, read, (request, response) => response.send(`${request.body} ${++orders}`));
-      await using server = await serve(express().use(idempotent(router, { ...options, compareBody })));
-      const init = { method: "POST", headers: headersForAnn(), body: "book" };
-      await expect(fetch(server.url, { ...init, signal: leave.signal })).rejects.toThrow();
-      await closed.opened;
-      expect(await (await fetch(server.url, init)).text()).toBe("book 1");
-    },
-  );
+/** Returns a summary of what a retry gets after the first client left, and checks that the handler ran once. */
+async function retryAfterLeaving(createApp: (leave: Leave) => RequestListener | Promise<RequestListener>) {
+  const client = new AbortController();
+  const leave = vi.fn<Leave>((response) => {
+    client.abort();
+    return once(response, "close");
+  });
+  await using server = await serve(await createApp(leave));
+  const init = { method: "POST", headers: headersForAnn(), body: "{}" };
+  await expect(fetch(server.url, { ...init, signal: client.signal })).rejects.toThrow();
+  const summary = await summarize(await fetch(server.url, init));
+  expect(leave).toHaveBeenCalledOnce();
+  return summary;
+}
+
+const [REPLAYED, NOT_KEPT] = ["200 paid replayed", "409 answer-not-kept"];
+const parts = () => Readable.from([Buffer.from("pa"), Buffer.from("id")]);
+
+describe("idempotent() in Express when the client disconnects before the response starts", () => {
+  it.each<[string, string, (response: express.Response) => unknown]>([
+    [REPLAYED, "calls send()", (response) => response.send("paid")],
+    [REPLAYED, "calls writeHead() and end()", (response) => response.writeHead(200).end("paid")],
+    [
+      REPLAYED,
+      "writes its whole Content-Length at once",
+      (response) => [response.set("content-length", "4").write("paid"), response.end()],
+    ],
+    [
+      NOT_KEPT,
+      "writes part of its Content-Length",
+      (response) => [response.set("content-length", "4").write("pa"), response.end()],
+    ],
+    [NOT_KEPT, "calls write()", (response) => [response.write("pa"), response.end()]],
+    [NOT_KEPT, "calls flushHeaders()", (response) => [response.flushHeaders(), response.end()]],
+    [NOT_KEPT, "calls pipe()", (response) => parts().pipe(response)],
+    [NOT_KEPT, "calls pipeline()", (response) => pipeline(parts(), response)],
+    [
+      NOT_KEPT,
+      "calls sendFile()",
+      (response) => response.sendFile(import.meta.filename, { dotfiles: "allow" }),
+    ],
+  ])("returns %s to a retry if the handler then %s", async (expected, _, respond) => {
+    const createApp = (leave: Leave) =>
+      express().use(
+        express.json(),
+        idempotent<RequestHandler>((_, response) => leave(response).then(() => respond(response)), options),
+      );
+    expect(await retryAfterLeaving(createApp)).toBe(expected);
+  });
+});
+
+describe("idempotent() in Fastify when the client disconnects before the response starts", () => {
+  it.each<[string, string, (reply: FastifyReply, leave: () => Promise<unknown>) => unknown]>([
+    [REPLAYED, "returns a value", (_, leave) => leave().then(() => "paid")],
+    ["200  replayed", "returns nothing", (_, leave) => leave().then(() => {})],
+    [REPLAYED, "returns reply.send()", (reply, leave) => leave().then(() => reply.send("paid"))],
+    [REPLAYED, "sends from a callback", (reply, leave) => void leave().then(() => reply.send("paid"))],
+    [
+      REPLAYED,
+      "awaits a reply that a callback sends",
+      async (reply, leave) => {
+        void leave()
+          .then(() => nextTurn())
+          .then(() => void reply.send("paid"));
+        await reply;
+      },
+    ],
+    [NOT_KEPT, "returns a stream", (_, leave) => leave().then(parts)],
+    [NOT_KEPT, "returns a web stream", (_, leave) => leave().then(() => Readable.toWeb(parts()))],
+    [NOT_KEPT, "returns a Response", (_, leave) => leave().then(() => new Response("paid"))],
+    [
+      NOT_KEPT,
+      "returned a web stream that has no data yet",
+      async (_, leave) => new ReadableStream({ start: () => void leave() }),
+    ],
+  ])("returns %s to a retry if the handler %s", async (expected, _, handler) => {
+    async function createApp(leave: Leave): Promise<RequestListener> {
+      const route = idempotentRoute<RouteHandlerMethod>(
+        (_, reply) => handler(reply, () => leave(reply.raw)),
+        options,
+      );
+      const app = fastify().post("/", route);
+      await app.ready();
+      return app.routing;
+    }
+    expect(await retryAfterLeaving(createApp)).toBe(expected);
+  });
 });
 
 describe.concurrent("idempotent() in Express when the client disconnects from a streamed response", () => {
   /** Returns the retry's response body. */
-  async function leaveAndRetry(stream: RequestHandler, app = express()): Promise<string> {
-    await using server = await serve(app.use(idempotent(stream, options)));
+  async function leaveAndRetry(stream: RequestHandler): Promise<string> {
+    await using server = await serve(express().use(idempotent(stream, options)));
     const init = { method: "POST", headers: headersForAnn(), body: "unread" };
     await (await fetch(server.url, init)).body?.cancel();
     return await (await fetch(server.url, init)).text();
@@ -96,36 +153,14 @@ describe.concurrent("idempotent() in Express when the client disconnects from a 
     expect(await leaveAndRetry(stream)).toContain("answer-not-kept");
   });
 
-  it.each(["request", "response"] as const)("emits the %s's close event within 2 seconds", async (target) => {
-    let deadline: Promise<string> | undefined;
-    let firstEvent: Promise<string | undefined> | undefined;
-    // Listen before `idempotent` runs, or it would count this listener as the handler's.
-    const app = express().use(({ socket }, _, next) => {
-      // Timers fire in order even if the machine stalls, so race against one instead of measuring the time.
-      deadline ??= new Promise((resolve) => socket.once("close", resolve))
-        .then(() => nextTurn())
-        .then(() => sleep(2000, "deadline"));
-      next();
-    });
-    await leaveAndRetry((request, response) => {
-      const closed = new Promise((resolve) => ({ request, response })[target].once("close", resolve));
-      firstEvent = Promise.race([closed.then(() => "close"), deadline]);
-      response.write("half");
-      return closed.then(() => response.end());
-    }, app);
-    expect(await firstEvent).toBe("close");
-  });
-
-  async function writeSlowly(response: express.Response): Promise<void> {
-    for (const part of ["one", "two", "three"]) await sleep(1100, response.write(part));
-    response.end(".");
-  }
-
-  it.each<[string, RequestHandler]>([
-    ["handler", (_, response) => writeSlowly(response)],
-    ["callback", (_, response) => void writeSlowly(response)],
-  ])("replays the full response if a slow %s ignores the disconnect and keeps writing", async (_, stream) => {
-    expect(await leaveAndRetry(stream)).toBe("onetwothree.");
+  it("returns answer-not-kept to a retry if the handler ignores the disconnect and keeps writing", async () => {
+    const stream: RequestHandler = async (_, response) => {
+      response.write("one");
+      await once(response, "close");
+      response.write("two");
+      response.end(".");
+    };
+    expect(await leaveAndRetry(stream)).toContain("answer-not-kept");
   });
 });
 
@@ -148,14 +183,21 @@ describe.concurrent("idempotent() in Fastify when the client disconnects from a 
     expect(await (await fetch(url, init)).json()).toMatchObject({ code: "answer-not-kept" });
   });
 
-  it("returns 409 to a retry while the first handler is pending, even if `remember` only keeps successes", async () => {
-    const stream: RouteHandlerMethod = async (_, reply) => reply.send(Readable.from(endlessRows()));
-    const route = idempotentRoute(stream, { ...options, waitMs: 3000, remember: ({ ok }) => ok });
+  it("keeps the key in progress while the handler is working, even if `remember` only keeps successes", async () => {
+    const [closed, finished] = [gate(), gate()];
+    const stream: RouteHandlerMethod = async (_, reply) => {
+      reply.raw.once("close", closed.open);
+      reply.send(Readable.from(endlessRows()));
+      await finished.opened;
+    };
+    const route = idempotentRoute(stream, { ...options, waitMs: 100, remember: ({ ok }) => ok });
     await using app = fastify({ forceCloseConnections: true }).post("/", route);
+    onTestFinished(finished.open);
     const url = await app.listen({ port: 0, host: "127.0.0.1" });
     const init = { method: "POST", headers: headersForAnn(), body: "{}" };
     await (await fetch(url, init)).body?.cancel();
-    expect((await fetch(url, init)).status).toBe(409);
+    await closed.opened;
+    expect(await summarize(await fetch(url, init))).toBe("409 in-progress");
   });
 });
 

@@ -1,10 +1,6 @@
 import { once } from "node:events";
 import { request } from "node:http";
-import { Readable } from "node:stream";
-import { buffer } from "node:stream/consumers";
-import { pipeline } from "node:stream/promises";
 import { ReadableStream } from "node:stream/web";
-import { setImmediate as nextTurn } from "node:timers/promises";
 import express, { type ErrorRequestHandler, type RequestHandler } from "express";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import * as forExpress from "../../../packages/sdk/http/express/index.ts";
@@ -31,8 +27,6 @@ describe("idempotent() in Express", () => {
     next();
   };
 
-  const askToRetry = (response: express.Response) => response.status(503).set("retry-after", "1").send("no");
-
   async function start(handler: RequestHandler, options: Options = {}, ...inFront: RequestHandler[]) {
     const logged: number[] = [];
     const app = express().use((_request, response, next) => {
@@ -51,151 +45,56 @@ describe("idempotent() in Express", () => {
     return { send: createCaller(url), logged, url };
   }
 
-  it.each<[string, RequestHandler, string, boolean]>([
+  it.each<[string, RequestHandler, string]>([
+    ["a response sent with json()", (_, response) => response.status(201).json("paid"), '201 "paid"'],
+    ["a 204 response", (_, response) => response.sendStatus(204), "204 "],
     [
-      "replays a response sent with json()",
-      (_, response) => response.status(201).json("paid"),
-      '201 "paid"',
-      true,
-    ],
-    ["replays a 204 response", (_, response) => response.sendStatus(204), "204 ", true],
-    [
-      "replays a response sent with writeHead() and end()",
+      "a response sent with writeHead() and end()",
       (_, response) => response.writeHead(202, ["location", "/1"]).end("70616964", "hex"),
       "202 paid",
-      true,
     ],
     [
-      "replays a response sent from a callback",
-      (_, response) => void setTimeout(() => response.status(402).send("no"), 5),
-      "402 no",
-      true,
-    ],
-    [
-      "reruns the handler after a 429 sent from a callback",
-      (_, response) => void setTimeout(() => response.status(429).send("no"), 5),
+      "a 429 sent from a callback",
+      (_, response) => void setImmediate(() => response.status(429).send("no")),
       "429 no",
-      false,
     ],
     [
-      "replays the response if the handler rejects after sending it",
+      "the response if the handler rejects after sending it",
       (_, response) => response.send("paid") && Promise.reject(new Error()),
       "200 paid",
-      true,
     ],
-    ["replays the 500 that results from next(error)", (_, __, next) => next(new Error("no")), "500 no", true],
+    ["the 500 that results from next(error)", (_, __, next) => next(new Error("no")), "500 no"],
+    ["the response to a rejection with an HTTP 429 error", () => Promise.reject(httpError(429)), "429 no"],
     [
-      "reruns the handler after it rejects with an HTTP 429 error",
-      () => Promise.reject(httpError(429)),
-      "429 no",
-      false,
-    ],
-    [
-      "replays the error response if the handler rejects with an upstream request's 429 error",
-      () => Promise.reject(nonHttpError(429)),
-      "429 no",
-      true,
-    ],
-    [
-      "reruns the handler after it sends a 503 synchronously",
-      (_, response) => void response.status(503).send("no"),
-      "503 no",
-      false,
-    ],
-    [
-      "reruns the handler after it passes a 503 error to next() synchronously",
-      (_, __, next) => next(httpError(503)),
-      "503 no",
-      false,
-    ],
-    [
-      "reruns an async handler after it awaits a body and sends it with a 503",
-      async (_, response) => response.status(503).send(await nextTurn("no")),
-      "503 no",
-      false,
-    ],
-    [
-      "reruns the handler after a 503 with Retry-After sent from a callback",
-      (_, response) => void setTimeout(askToRetry, 5, response),
-      "503 no",
-      false,
-    ],
-    [
-      "reruns a wrapped router after it sends a 503 with Retry-After",
-      express.Router().use((_, response) => askToRetry(response)),
-      "503 no",
-      false,
-    ],
-    [
-      "reruns the handler after it sends a 503 with Retry-After and then does async cleanup",
-      (_, response) => Promise.resolve(askToRetry(response)).then(() => nextTurn()),
-      "503 no",
-      false,
-    ],
-    [
-      "replays the response of a wrapped router",
+      "the response of a wrapped router",
       express.Router().post("/", (_, response) => response.send("paid")),
       "200 paid",
-      true,
     ],
     [
-      "reruns a wrapped router after it sends a 429",
+      "a wrapped router's 429",
       express.Router().use((_, response) => response.status(429).send("no")),
       "429 no",
-      false,
     ],
-  ])("on retry, %s", async (_, handler, seen, isStored) => {
+  ])("replays %s", async (_, handler, seen) => {
     const { send } = await start(handler);
-    expect([await send(), await send()]).toEqual([seen, isStored ? `${seen} replayed` : seen]);
-  });
-
-  it("doesn't replay a 429 that the handler sends through a custom read-only response method", async () => {
-    const addMethod: RequestHandler = (_request, response, next) => {
-      Object.defineProperty(response, "busy", {
-        value(this: typeof response) {
-          this.status(429).send("no");
-        },
-      });
-      next();
-    };
-    const { send } = await start((_, response) => Object(response).busy(), {}, addMethod);
-    expect([await send(), await send()]).toEqual(["429 no", "429 no"]);
+    expect([await send(), await send()]).toEqual([seen, `${seen} replayed`]);
   });
 
   it.each([
-    [429, "429 no", 2],
-    [408, "409 answer-not-kept", 1],
-    [503, "409 answer-not-kept", 1],
-  ])(
-    "after next(), releases the idempotency key only for a status that can't be a timeout (%i)",
-    async (status, again, runs) => {
-      const refuse = vi.fn<RequestHandler>((_request, response) => response.status(status).send("no"));
-      const passOn = forExpress.idempotent<RequestHandler>((_, __, next) => next(), optionsWith({}));
-      const app = express().use(allowOrigin, express.json(), passOn, refuse);
-      await using server = await serve(app);
-      const send = createCaller(server.url);
-      expect([await send(), await send(), refuse.mock.calls.length]).toEqual([`${status} no`, again, runs]);
-    },
-  );
+    ["reruns the handler after its own http-errors error", httpError(429), "429 no"],
+    ["replays the response to an upstream request's error", nonHttpError(429), "429 no replayed"],
+  ])("%s if `remember` excludes the error's status", async (_, error, again) => {
+    const { send } = await start(() => Promise.reject(error), { remember: ({ status }) => status !== 429 });
+    expect([await send(), await send()]).toEqual(["429 no", again]);
+  });
 
-  it.each([
-    [
-      "accepts a corrected request if the 400 came from the handler's own http-errors error",
-      httpError(400),
-      "200 paid",
-    ],
-    [
-      "returns 422 for a corrected request if the 400 came from an upstream request's error",
-      nonHttpError(400),
-      "422 key-reused",
-    ],
-  ])("when a key is reused after a 400, %s", async (_, error, corrected) => {
+  it("returns 422 for a corrected request if the handler didn't release the key after its 400", async () => {
     const { send } = await start((request, response, next) =>
-      request.body.mail ? response.send("paid") : next(error),
+      request.body.mail ? response.send("paid") : next(httpError(400)),
     );
     expect([await send(), await send({ body: '{"mail":"a"}' }), await send()]).toEqual([
       "400 no",
-      corrected,
+      "422 key-reused",
       "400 no replayed",
     ]);
   });
@@ -214,16 +113,6 @@ describe("idempotent() in Express", () => {
     expect(refusal).toMatchObject({ code: "ERR_HTTP_HEADERS_SENT" });
   });
 
-  it("replays a stream that the handler pipes after timeoutMs has elapsed", async () => {
-    const { opened, open } = gate();
-    const pay: RequestHandler = (_request, response) =>
-      opened.then(() => pipeline(Readable.from(["pa", "id"]), response));
-    const { send } = await start(pay, { timeoutMs: 50 });
-    expect(await send()).toBe("504 timeout");
-    open();
-    expect(await send()).toBe("200 paid replayed");
-  });
-
   it("emits close on an event stream's response when the client disconnects", async () => {
     const closed = gate();
     const { url } = await start((_request, response) => {
@@ -234,7 +123,7 @@ describe("idempotent() in Express", () => {
     await expect(closed.opened).resolves.toBeUndefined();
   });
 
-  it("replays a response sent after timeoutMs, and reports the original 504 to logging middleware", async () => {
+  it("returns answer-not-kept after timeoutMs, and reports the original 504 to logging middleware", async () => {
     const { opened, open } = gate();
     const { send, logged } = await start(
       async (_request, response) => {
@@ -246,8 +135,8 @@ describe("idempotent() in Express", () => {
     );
     expect(await send()).toBe("504 timeout");
     open();
-    expect(await send()).toBe('201 "paid" replayed');
-    await expect.poll(() => logged).toEqual([504, 201]);
+    expect(await send()).toBe("409 answer-not-kept");
+    await expect.poll(() => logged).toEqual([504, 409]);
   });
 
   it("replays the response of a handler that is wrapped twice", async () => {
@@ -262,6 +151,7 @@ describe("idempotent() in Express", () => {
   it("replays the response if the same middleware is mounted both app-wide and on the route", async () => {
     const middleware = forExpress.idempotent<RequestHandler>((_, __, next) => next(), {
       store: memoryStore(),
+      scope: () => "ann",
     });
     const app = express().use(allowOrigin, express.json(), middleware);
     await using server = await serve(app.post("/", middleware, (_, response) => response.send("paid")));
@@ -287,33 +177,6 @@ describe("idempotent() in Express", () => {
     await expect(send()).rejects.toThrow();
     expect(await send()).toBe("409 answer-not-kept");
   });
-
-  it.each<[string, (bytes: Buffer) => object, string]>([
-    ["in memory", (buffer) => ({ file: { originalname: "a.txt", size: buffer.length, buffer } }), "two"],
-    ["in a data field", (data) => ({ files: { scan: { name: "a.txt", size: data.length, data } } }), "two"],
-    ["under its name alone", (bytes) => ({ files: { scan: { name: `${bytes}.txt`, size: 1 } } }), "two"],
-    [
-      "on disk",
-      ({ length }) => ({ files: { scans: [{ originalname: "a.txt", size: length, path: Math.random() }] } }),
-      "three",
-    ],
-  ])(
-    "returns 422 if a key is reused with a different upload that the parser stores %s",
-    async (_, describeUpload, otherContent) => {
-      const parseUpload: RequestHandler = async (request, _response, next) => {
-        Object.assign(request, describeUpload(await buffer(request)));
-        next();
-      };
-      const { send } = await start((_request, response) => response.send("saved"), {}, parseUpload);
-      const headers = { ...headersForAnn(), "content-type": "multipart/form-data; boundary=x" };
-      const upload = (body: string) => send({ headers, body });
-      expect([await upload("one"), await upload("one"), await upload(otherContent)]).toEqual([
-        "200 saved",
-        "200 saved replayed",
-        "422 key-reused",
-      ]);
-    },
-  );
 
   it("responds with an error that suggests compareBody if the parsed body has a circular reference", async () => {
     const attach: RequestHandler = (request, _response, next) => {

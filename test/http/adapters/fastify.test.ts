@@ -33,80 +33,49 @@ describe("idempotent() in Fastify", () => {
     return createCaller(await app.listen({ host: "127.0.0.1", port: 0 }));
   }
 
-  it.each<[string, RouteHandlerMethod, string, boolean]>([
+  it.each<[string, RouteHandlerMethod, string]>([
+    ["the value that the handler returned", async () => ({ paid: true }), '200 [{"paid":true}]'],
+    ["an empty response if the handler returned nothing", async () => {}, "200 []"],
     [
-      "replays the value that the handler returned",
-      async () => ({ paid: true }),
-      '200 [{"paid":true}]',
-      true,
-    ],
-    ["replays an empty response if the handler returned nothing", async () => {}, "200 []", true],
-    [
-      "reruns the handler after it sets status 429 and returns a value",
+      "a value returned with status 429",
       async (_, reply) => `no${reply.code(429).statusCode}`,
       "429 [no429]",
-      false,
     ],
+    ["a 402 sent with reply.send()", async (_, reply) => reply.code(402).send("no"), "402 [no]"],
+    ["the 500 caused by a return value that can't be serialized", async () => ({ cents: 1n }), "500 [no]"],
     [
-      "replays a 402 sent with reply.send()",
-      async (_, reply) => reply.code(402).send("no"),
-      "402 [no]",
-      true,
-    ],
-    [
-      "reruns the handler after a 429 sent with reply.send()",
-      async (_, reply) => reply.code(429).send("no"),
-      "429 [no]",
-      false,
-    ],
-    [
-      "reruns the handler after a 503 sent asynchronously with reply.send()",
-      (_, reply) => nextTurn().then(() => reply.code(503).send("no")),
-      "503 [no]",
-      false,
-    ],
-    [
-      "reruns the handler after it sends a 503 synchronously",
-      (_, reply) => void reply.code(503).send("no"),
-      "503 [no]",
-      false,
-    ],
-    ["reruns the handler after it returns an HTTP 503 error", async () => httpError(503), "503 [no]", false],
-    [
-      "replays the 500 caused by a return value that can't be serialized",
-      async () => ({ cents: 1n }),
-      "500 [no]",
-      true,
-    ],
-    [
-      "replays a response sent from a callback",
-      (_, reply) => void setTimeout(() => reply.send("paid"), 5),
+      "a response sent from a callback",
+      (_, reply) => void setImmediate(() => reply.send("paid")),
       "200 [paid]",
-      true,
     ],
+    ["the response to a rejection with an HTTP 429 error", () => Promise.reject(httpError(429)), "429 [no]"],
     [
-      "reruns the handler after it rejects with an HTTP 429 error",
-      () => Promise.reject(httpError(429)),
-      "429 [no]",
-      false,
-    ],
-    [
-      "replays the error response if the handler rejects with an upstream request's 429 error",
-      () => Promise.reject(nonHttpError(429)),
-      "429 [no]",
-      true,
-    ],
-    [
-      "replays the response of a handler that uses the Fastify instance as `this`",
+      "the response of a handler that uses the Fastify instance as `this`",
       async function () {
         return typeof this.inject;
       },
       "200 [function]",
-      true,
     ],
-  ])("on retry, %s", async (_, handler, seen, isStored) => {
+  ])("replays %s", async (_, handler, seen) => {
     const send = await start(handler);
-    expect([await send(), await send()]).toEqual([seen, isStored ? `${seen} replayed` : seen]);
+    expect([await send(), await send()]).toEqual([seen, `${seen} replayed`]);
+  });
+
+  it.each<[string, RouteHandlerMethod, string]>([
+    ["reruns the handler after its own HTTP error", () => Promise.reject(httpError(429)), "429 [no]"],
+    [
+      "replays the response to an upstream request's error",
+      () => Promise.reject(nonHttpError(429)),
+      "429 [no] replayed",
+    ],
+    [
+      "replays the response to an upstream error that was returned",
+      async () => nonHttpError(429),
+      "429 [no] replayed",
+    ],
+  ])("%s if `remember` excludes the error's status", async (_, handler, again) => {
+    const send = await start(handler, { remember: ({ status }) => status !== 429 });
+    expect([await send(), await send()]).toEqual(["429 [no]", again]);
   });
 
   it.each<[string, (signal: AbortSignal) => Promise<unknown>]>([
@@ -155,11 +124,11 @@ describe("idempotent() in Fastify", () => {
     expect([(await inject("1,2")).body, (await inject("1,3")).statusCode]).toEqual(["1,2", 422]);
   });
 
-  it("replays a value that the handler returns after timeoutMs has elapsed", async () => {
+  it("returns answer-not-kept to a retry if the handler returns a value after timeoutMs", async () => {
     const { opened, open } = gate();
     const send = await start(() => opened.then(() => "paid"), { timeoutMs: 50 });
     expect(await send()).toBe("504 timeout");
     open();
-    expect(await send()).toBe("200 [paid] replayed");
+    expect(await send()).toBe("409 answer-not-kept");
   });
 });

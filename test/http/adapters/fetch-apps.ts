@@ -25,11 +25,12 @@ async function checkOut(form: FormData, { SHOP_URL }: Env): Promise<Response> {
 }
 
 const FORM_OPTIONS = { scope: () => "guests", waitMs: 30_000 };
+const callerOf = ({ headers }: Request) => headers.get("authorization");
 const keyOf = async (request: Pick<Request, "formData">) => (await request.formData()).get("key")?.toString();
 
 /** `(request, env, ctx)`, as in a Worker. */
 function createRequestApp(): Fetch {
-  const orders: Fetch = idempotent(order);
+  const orders: Fetch = idempotent(order, { scope: callerOf });
   const checkout: Fetch = idempotent(
     async (request: Request, env: Env) => checkOut(await request.formData(), env),
     {
@@ -43,7 +44,9 @@ function createRequestApp(): Fetch {
 /** `({ request, … })`, as in SvelteKit and Remix. Remix handlers may throw their response. */
 function createEventApp(): Fetch {
   type Event = { readonly request: Request; readonly context: Env };
-  const orders = idempotent(({ request, context }: Event) => order(request, context));
+  const orders = idempotent(({ request, context }: Event) => order(request, context), {
+    scope: ({ request }) => callerOf(request),
+  });
   const checkout = idempotent(
     async ({ request, context }: Event): Promise<Response> => {
       throw await checkOut(await request.formData(), context);
@@ -58,7 +61,7 @@ function createEventApp(): Fetch {
 
 function createHonoApp(): Fetch {
   return new Hono<{ Bindings: Env }>()
-    .post("/orders", idempotency(), (c) => order(c.req.raw, c.env))
+    .post("/orders", idempotency({ scope: (c) => callerOf(c.req.raw) }), (c) => order(c.req.raw, c.env))
     .post("/checkout", idempotency({ ...FORM_OPTIONS, key: (c) => keyOf(c.req) }), async (c) =>
       checkOut(await c.req.formData(), c.env),
     ).fetch;

@@ -13,7 +13,7 @@ import { serve } from "../../support/http-server.ts";
 
 /** Requests are sequential, so these callbacks don't need the framework's request object. */
 interface Rules {
-  readonly scope?: () => string | undefined;
+  readonly scope: () => string | undefined;
   readonly key?: () => string | undefined;
   readonly required?: boolean;
 }
@@ -80,13 +80,13 @@ const byUser = () => user;
 const SHARED = { scope: () => "everybody" };
 
 /** Sends the same key as each user and summarizes the responses. */
-async function answers(nest: Nest, outer: Rules, inner: Rules, users: string[], hasToken = true) {
+async function answers(nest: Nest, outer: Rules, inner: Rules, users: string[]) {
   const common = { store: memoryStore(), waitMs: 10_000 };
   let runs = 0;
   const send = await nest({ ...common, ...outer }, { ...common, ...inner }, () => `${user} ${++runs}`);
   const said: string[] = [];
   for (user of users) {
-    const headers = { "idempotency-key": "invoice-1", ...(hasToken && { authorization: `Bearer ${user}` }) };
+    const headers = { "idempotency-key": "invoice-1" };
     const response = await send({ method: "POST", headers, body: "{}" });
     const text = await response.text();
     said.push(response.ok ? text : String(response.status));
@@ -102,7 +102,6 @@ describe.each(Object.entries({ ...NESTS, ...COPYING_NESTS }))(
   (_, nest) => {
     it.each<[string, Rules]>([
       ["its scope option", { scope: byUser }],
-      ["the Authorization header", {}],
       ["its key option", { ...SHARED, key: byUser }],
     ])(
       "never replay one user's response to another if the inner wrapper identifies users by %s",
@@ -126,7 +125,7 @@ describe.each(Object.entries(NESTS))("nested idempotency wrappers (%s)", (_, nes
   });
 
   it("don't replay the inner wrapper's 400 for one user to a different user", async () => {
-    const onlyBob = { key: () => (user === "bob" ? "signed" : undefined) };
+    const onlyBob = { scope: () => "everybody", key: () => (user === "bob" ? "signed" : undefined) };
     expect(await answers(nest, SHARED, onlyBob, TWO_USERS)).toEqual(["400", "bob 1", "400", "bob 1"]);
   });
 
@@ -135,12 +134,12 @@ describe.each(Object.entries(NESTS))("nested idempotency wrappers (%s)", (_, nes
     expect(await answers(nest, SHARED, inner, TWO_USERS)).toEqual(EACH_THEIR_OWN);
   });
 
-  it("use the outer scope if there is no inner scope and no Authorization header", async () => {
-    expect(await answers(nest, { scope: byUser }, {}, TWO_USERS, false)).toEqual(EACH_THEIR_OWN);
+  it("keep users separate if they share a scope function", async () => {
+    expect(await answers(nest, { scope: byUser }, { scope: byUser }, TWO_USERS)).toEqual(EACH_THEIR_OWN);
   });
 });
 
-it("a retry doesn't rerun the code between two nested wrappers that have the same scope", async () => {
+it("a retry doesn't rerun the code between two nested wrappers that share a scope function", async () => {
   const options = { store: memoryStore(), scope: () => "ann" };
   const route = idempotent((_: Request) => new Response("paid"), options);
   let runs = 0;
@@ -165,6 +164,6 @@ it("a handler runs once per user even if it returns the same Response object eve
         return noContent;
       }, outer),
     );
-  await answers(nest, { scope: byUser }, {}, TWO_USERS);
+  await answers(nest, { scope: byUser }, SHARED, TWO_USERS);
   expect(users).toEqual(["ann 1", "bob 2"]);
 });

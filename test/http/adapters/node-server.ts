@@ -24,12 +24,16 @@ function serveExpress(): void {
   const app = express().use(express.json({ limit: "2mb" }), express.urlencoded());
   app.post(
     "/orders",
-    forExpress.idempotent(async (request, response) => {
-      const { status, type, body } = await order(request.body);
-      response.status(status).setHeader("content-type", type);
-      for await (const chunk of body) response.write(chunk);
-      response.end();
-    }),
+    forExpress.idempotent(
+      async (request, response) => {
+        const { status, type, body } = await order(request.body);
+        response.status(status).setHeader("content-type", type);
+        if (type === "application/json") return void response.end(Buffer.concat(await body.toArray()));
+        for await (const chunk of body) response.write(chunk);
+        response.end();
+      },
+      { scope: (request) => request.headers.authorization },
+    ),
   );
   app.post(
     "/checkout",
@@ -53,11 +57,14 @@ async function serveFastify(): Promise<void> {
   );
   app.post(
     "/orders",
-    forFastify.idempotent(async (request, reply) => {
-      const { status, type, body } = await order(request.body);
-      reply.code(status).type(type);
-      return type === "application/json" ? Buffer.concat(await body.toArray()) : body;
-    }),
+    forFastify.idempotent(
+      async (request, reply) => {
+        const { status, type, body } = await order(request.body);
+        reply.code(status).type(type);
+        return type === "application/json" ? Buffer.concat(await body.toArray()) : body;
+      },
+      { scope: (request) => request.headers.authorization },
+    ),
   );
   app.post<{ Body: { key: string; item: string } }>(
     "/checkout",

@@ -6,7 +6,7 @@ import { headersForAnn } from "../payment-app.ts";
 
 it("idempotent() replays a chunked upstream response that the handler returns from fetch()", async () => {
   await using bank = await serve((_request, response) => response.write("pa", () => response.end("id")));
-  const pay = idempotent(() => fetch(bank.url), { store: memoryStore(), waitMs: 10_000 });
+  const pay = idempotent(() => fetch(bank.url), { store: memoryStore(), scope: () => "ann", waitMs: 10_000 });
   const request = { method: "POST", headers: headersForAnn() };
   const first = await pay(new Request("http://app/orders", request));
   expect([first.headers.get("transfer-encoding"), await first.text()]).toEqual(["chunked", "paid"]);

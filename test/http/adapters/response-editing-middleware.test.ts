@@ -15,7 +15,7 @@ import { createCaller, optionsWith } from "./express-and-fastify-helpers.ts";
 
 const sessions = () => session({ secret: "test", resave: false, saveUninitialized: true });
 const winston = () => logger({ transports: [new transports.Console({ silent: true })] });
-const TIMEOUT_OPTIONS = { timeoutMs: 50, remember: ({ ok }: Response) => ok };
+const TIMEOUT_OPTIONS = { timeoutMs: 50 };
 
 async function start(...handlers: RequestHandler[]) {
   const app = express().use((_request, response, next) => {
@@ -46,19 +46,22 @@ describe.each<[string, () => RequestHandler[]]>([
   ["compression of any size, then express-session", () => [compression({ threshold: 0 }), sessions()]],
   ["express-session, then compression of any size", () => [sessions(), compression({ threshold: 0 })]],
 ])("idempotent() in Express with %s", (_, createMiddleware) => {
-  it("replays a success that comes after timeoutMs", async () => {
+  it("sends the 504 and discards a success that comes after timeoutMs", async () => {
     const timedOut = gate();
     const pay: RequestHandler = (_, response) =>
       timedOut.opened.then(() => response.status(201).send("paid"));
     const send = await start(...createMiddleware(), idempotent(pay, optionsWith(TIMEOUT_OPTIONS)));
-    expect([await send().finally(timedOut.open), await send()]).toEqual(["504 timeout", "201 paid replayed"]);
+    expect([await send().finally(timedOut.open), await send()]).toEqual([
+      "504 timeout",
+      "409 answer-not-kept",
+    ]);
   });
 
-  it("replays a late failure if the status was first set to 201, as in NestJS", async () => {
+  it("sends the 504 and discards a late failure if the status was first set to 201, as in NestJS", async () => {
     const timedOut = gate();
     const guard = idempotent<RequestHandler>(
       (_request, _response, next) => next(),
-      optionsWith({ timeoutMs: 50 }),
+      optionsWith(TIMEOUT_OPTIONS),
     );
     const send = await start(...createMiddleware(), guard, async (_, response) => {
       response.status(201);
@@ -67,11 +70,11 @@ describe.each<[string, () => RequestHandler[]]>([
     });
     expect([await send().finally(timedOut.open), await send()]).toEqual([
       "504 timeout",
-      "402 declined replayed",
+      "409 answer-not-kept",
     ]);
   });
 
-  it("replays a success that comes as the 504 closes, even if a logger changes the status", async () => {
+  it("discards a success that comes as the 504 closes, even if a logger changes the status", async () => {
     const closed = gate();
     const log: RequestHandler = (_request, response, next) => {
       response.once("close", () => {
@@ -82,7 +85,7 @@ describe.each<[string, () => RequestHandler[]]>([
     };
     const pay: RequestHandler = (_, response) => closed.opened.then(() => response.send("paid"));
     const send = await start(...createMiddleware(), log, idempotent(pay, optionsWith(TIMEOUT_OPTIONS)));
-    expect([await send(), await send()]).toEqual(["504 timeout", "200 paid replayed"]);
+    expect([await send(), await send()]).toEqual(["504 timeout", "409 answer-not-kept"]);
   });
 
   it("shows an access logger the 504 while the handler is still running", async () => {
@@ -97,7 +100,7 @@ describe.each<[string, () => RequestHandler[]]>([
     };
     const pay: RequestHandler = (_, response) => logged.opened.then(() => response.send("paid"));
     const send = await start(log, ...createMiddleware(), idempotent(pay, optionsWith(TIMEOUT_OPTIONS)));
-    expect([await send(), await send()]).toEqual(["504 timeout", "200 paid replayed"]);
+    expect([await send(), await send()]).toEqual(["504 timeout", "409 answer-not-kept"]);
     expect(lines[0]).toBe(504);
   });
 
@@ -108,7 +111,7 @@ describe.each<[string, () => RequestHandler[]]>([
   });
 });
 
-it("idempotent() in Express replays a late success if the client disconnected before timeoutMs", async () => {
+it("idempotent() in Express returns answer-not-kept after timeoutMs if the client had already disconnected", async () => {
   const [client, timedOut] = [new AbortController(), gate()];
   const watchEnd: RequestHandler = (_request, response, next) => {
     const end = response.end.bind(response);
@@ -131,10 +134,10 @@ it("idempotent() in Express replays a late success if the client disconnected be
     idempotent(pay, optionsWith(TIMEOUT_OPTIONS)),
   );
   await expect(send({ signal: client.signal })).rejects.toMatchObject({ name: "AbortError" });
-  expect(await send()).toBe("201 paid replayed");
+  expect(await send()).toBe("409 answer-not-kept");
 });
 
-it("idempotent() in Express sends the 504 and replays a late 402 if middleware restores end() and calls it later", async () => {
+it("idempotent() in Express sends the 504 and discards a late 402 if middleware restores end() and calls it later", async () => {
   const timedOut = gate();
   const delayEnd: RequestHandler = (_request, response, next) => {
     const { end } = response;
@@ -147,11 +150,8 @@ it("idempotent() in Express sends the 504 and replays a late 402 if middleware r
   };
   const pay: RequestHandler = (_, response) =>
     timedOut.opened.then(() => response.status(402).send("declined"));
-  const send = await start(delayEnd, idempotent(pay, optionsWith({ timeoutMs: 50 })));
-  expect([await send().finally(timedOut.open), await send()]).toEqual([
-    "504 timeout",
-    "402 declined replayed",
-  ]);
+  const send = await start(delayEnd, idempotent(pay, optionsWith(TIMEOUT_OPTIONS)));
+  expect([await send().finally(timedOut.open), await send()]).toEqual(["504 timeout", "409 answer-not-kept"]);
 });
 
 it("idempotent() in Express ends a replayed 204 with the same chunk as the original", async () => {

@@ -10,6 +10,8 @@ import { gate } from "../../support/event-order.ts";
 import { headersForAnn } from "../payment-app.ts";
 import { optionsWith } from "./express-and-fastify-helpers.ts";
 
+const NOT_KEPT = { statusCode: 409, body: expect.stringContaining("answer-not-kept") };
+
 function createInvoker(app: object) {
   const lambda = serverless(app);
   const headers = headersForAnn();
@@ -27,7 +29,7 @@ describe.each<[string, RequestHandler[]]>([
     [compression(), session({ secret: "test", resave: false, saveUninitialized: true })],
   ],
 ])("Express behind serverless-http, with %s", (_, middleware) => {
-  it("sends the 504 with its own headers after timeoutMs, and then replays the handler's response", async () => {
+  it("sends the 504 with its own headers after timeoutMs, and answer-not-kept to a retry", async () => {
     const timedOut = gate();
     const invoke = createExpressInvoker(middleware, async (_, response) => {
       response.status(201).location("/payments/1");
@@ -37,31 +39,32 @@ describe.each<[string, RequestHandler[]]>([
     const first = await invoke().finally(timedOut.open);
     expect(first).toMatchObject({ statusCode: 504, headers: { "content-type": "application/problem+json" } });
     expect(first).not.toHaveProperty("headers.location");
-    expect(await invoke()).toMatchObject({
-      statusCode: 201,
-      headers: { location: "/payments/1" },
-      body: "paid",
-    });
+    expect(await invoke()).toMatchObject(NOT_KEPT);
   });
 
-  it("replays the handler's own status if it responds as the 504 finishes", async () => {
+  it("keeps the 504's status and headers if the handler responds as the 504 finishes", async () => {
     const finished = gate();
     const notify: RequestHandler = (_request, response, next) => {
       response.once("finish", finished.open);
       next();
     };
     const invoke = createExpressInvoker([...middleware, notify], (_, response) =>
-      finished.opened.then(() => response.send("paid")),
+      finished.opened.then(() => response.status(201).location("/payments/1").send("paid")),
     );
-    await invoke();
-    expect(await invoke()).toMatchObject({ statusCode: 200, body: "paid" });
+    const first = await invoke();
+    expect(first).toMatchObject({ statusCode: 504, body: expect.stringContaining("timeout") });
+    expect(first).not.toHaveProperty("headers.location");
+    expect(await invoke()).toMatchObject(NOT_KEPT);
   });
 });
 
-it("Fastify behind serverless-http replays a response that comes after timeoutMs", async () => {
+it("Fastify behind serverless-http sends the 504 after timeoutMs, and answer-not-kept to a retry", async () => {
   const timedOut = gate();
   const pay = forFastify.idempotent(() => timedOut.opened.then(() => "paid"), optionsWith({ timeoutMs: 50 }));
   const invoke = createInvoker(fastify().post("/pay", pay));
-  expect(await invoke().finally(timedOut.open)).toMatchObject({ statusCode: 504 });
-  expect(await invoke()).toMatchObject({ statusCode: 200, body: "paid" });
+  expect(await invoke().finally(timedOut.open)).toMatchObject({
+    statusCode: 504,
+    body: expect.stringContaining("timeout"),
+  });
+  expect(await invoke()).toMatchObject(NOT_KEPT);
 });

@@ -2,7 +2,7 @@ import { openAsBlob } from "node:fs";
 import type { RequestListener } from "node:http";
 import { ReadableStream } from "node:stream/web";
 import { getRequestListener } from "@hono/node-server";
-import { Hono, type MiddlewareHandler } from "hono";
+import { type Context, type Handler, Hono, type MiddlewareHandler } from "hono";
 import { cors } from "hono/cors";
 import { HTTPException } from "hono/http-exception";
 import { errorStatusOf } from "./random-handler-behaviors.ts";
@@ -44,11 +44,13 @@ export interface Wrappers {
   /** Wraps the handler, and also the app if the plan has `another wrapper`. */
   readonly wrap?: (handler: Fetch) => Fetch;
   readonly middleware?: MiddlewareHandler;
+  readonly wrapRoute?: (handler: (c: Context) => Promise<Response>) => Handler;
 }
 
 export function fetchApp({
   wrap = (unwrapped) => unwrapped,
   middleware = (_, next) => next(),
+  wrapRoute = (unwrapped) => unwrapped,
 }: Wrappers): RequestListener {
   const route = wrap(handler);
   const app = new Hono()
@@ -56,8 +58,12 @@ export function fetchApp({
       await scenarioOf(c.req.raw).reach("before the handler");
       return scenarioOf(c.req.raw).plan.around === "cors" ? cors()(c, next) : next();
     })
-    .post("/", middleware, ({ req: { raw } }) =>
-      scenarioOf(raw).plan.around === "rewriting" ? copyResponse(route, raw) : route(raw),
+    .post(
+      "/",
+      middleware,
+      wrapRoute(({ req: { raw } }) =>
+        scenarioOf(raw).plan.around === "rewriting" ? copyResponse(route, raw) : route(raw),
+      ),
     );
   const wrappedOnce: Fetch = async (request) => app.fetch(request);
   const wrappedTwice = wrap(wrappedOnce);

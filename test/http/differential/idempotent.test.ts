@@ -9,12 +9,13 @@ import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { expressApp } from "./express-app.ts";
 import { fastifyApp } from "./fastify-app.ts";
 import { type Fetch, fetchApp } from "./fetch-app.ts";
-import { OVERSIZED_BYTES, type Plan, plans, REJECTION_STATUSES } from "./random-handler-behaviors.ts";
+import { INVALID_HEADER, OVERSIZED_BYTES, type Plan, plans } from "./random-handler-behaviors.ts";
 import {
   expectSameResponse,
   FRAMING_HEADERS,
   INCOMPLETE_RESPONSE,
   type ReceivedResponse,
+  STREAMED_REPLIES,
   send,
   sendFirst,
   serveScenarios,
@@ -25,7 +26,7 @@ import { ScenarioState } from "./state-shared-with-handler.ts";
 
 // Differential test: each generated handler must respond the same way with and without the wrapper.
 
-const options = { store: memoryStore() };
+const options = { store: memoryStore(), scope: () => "ann" };
 const same = <T>(handler: T) => handler;
 const wrap = (handler: Fetch) => idempotent(handler, options);
 
@@ -45,14 +46,22 @@ const problemOf = ({ status, body }: ReceivedResponse) =>
   status === 409 ? JSON.parse(body).code : undefined;
 
 /** Whether the docs allow a retry to get `answer-not-kept`. */
-function mayBeLost(form: string, { reply, bytes, style }: Plan, expected: ReceivedResponse): boolean {
+function mayBeLost(form: string, plan: Plan, expected: ReceivedResponse): boolean {
+  const { reply, bytes, style, header, around, leaves } = plan;
   // A fetch handler's wrapper can't see the 500 that the framework generates from an error.
   const isUnseen = form === "a fetch handler" && expected.body === "Internal Server Error";
-  // With a callback-style handler, a 503 could come from a timeout.
-  const mayBeTimeout = /Express|Fastify/.test(form) && style !== "async" && expected.status === 503;
+  // This handler's promise is still pending after it starts its 503, as if a timeout had responded.
+  const mayBeTimeout =
+    form === "Express" && style === "async" && reply === "written" && expected.status === 503;
+  // Fastify's compression turns a string into a stream, and after an invalid header, it writes without a Content-Length.
+  const isStreamed =
+    STREAMED_REPLIES.includes(reply) ||
+    (form === "Fastify" && (around === "rewriting" || header === INVALID_HEADER));
+  const mayBeCutShort = /Express|Fastify/.test(form) ? leaves !== "never" : leaves === "during the body";
   return (
     isUnseen ||
     mayBeTimeout ||
+    (isStreamed && mayBeCutShort) ||
     expected === INCOMPLETE_RESPONSE ||
     reply === "broken off" ||
     bytes === OVERSIZED_BYTES
@@ -80,12 +89,7 @@ it.each(Object.entries(FORMS))(
       if (problemOf(again) === "answer-not-kept" && mayBeLost(form, plan, expected))
         return void expect(scene.runs).toBe(1);
       expectSameResponse(plan, asReplayed(again), asReplayed(expected));
-      // A 429 or 503 may release the key even if its body fails midway.
-      if (plan.reply === "broken off" && REJECTION_STATUSES.includes(plan.status)) return;
-      // If the client disconnected before the handler started, the handler may not have run.
-      const isRefusal = REJECTION_STATUSES.includes(expected.status);
-      if (!isRefusal) expect(scene.runs).toBe(1);
-      else if (plan.leaves !== "before the handler") expect(scene.runs).toBe(2);
+      expect(scene.runs).toBe(1);
     });
     await fc.assert(property, { numRuns: 200, endOnFailure: true });
   },

@@ -18,7 +18,6 @@ const REPLIES = [
   ...(["thrown", "HTTP error", "broken off"] as const),
 ];
 
-export const REJECTION_STATUSES = [429, 503];
 /** Exceeds the default `maxAnswerBytes`. */
 export const OVERSIZED_BYTES = 70_000;
 export const BODY_LENGTHS = [2, 3000, 40_000, OVERSIZED_BYTES];
@@ -31,7 +30,7 @@ const HEADERS = [
   ["x-empty", ""],
 ] as const;
 
-const INVALID_HEADER = ["location", "/thanks?name=Łódź"] as const;
+export const INVALID_HEADER = ["location", "/thanks?name=Łódź"] as const;
 
 /** Picks uniformly. List a value twice to make it more likely. */
 export const oneOf = <const T extends unknown[]>(...values: T) =>
@@ -41,7 +40,7 @@ export const plans: fc.Arbitrary<Plan> = fc
   .record({
     style: oneOf("async", "callback", "shared callback"),
     reply: oneOf(...REPLIES),
-    status: oneOf(200, 201, 204, 303, 402, 500, 700, ...REJECTION_STATUSES),
+    status: oneOf(200, 201, 204, 303, 402, 429, 500, 503, 700),
     header: oneOf(...HEADERS, ...HEADERS, INVALID_HEADER),
     bytes: oneOf(2, 3000, ...BODY_LENGTHS),
     around: oneOf("nothing", "cors", "rewriting", "another wrapper"),

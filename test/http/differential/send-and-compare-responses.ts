@@ -19,7 +19,7 @@ export interface ReceivedResponse {
 export const INCOMPLETE_RESPONSE: ReceivedResponse = { status: 0, headers: {}, body: "" };
 
 export const FRAMING_HEADERS = ["content-length", "transfer-encoding"];
-const STREAMED_REPLIES = ["written", "piped", "file"];
+export const STREAMED_REPLIES = ["written", "piped", "file"];
 
 /** Time limit for anything that hangs. */
 export const WAIT_OPTIONS = { timeout: 5000, interval: 5 };

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import { createGzip } from "node:zlib";
-import { type Context, Hono, type MiddlewareHandler } from "hono";
+import { type Context, Hono } from "hono";
 import { describe, expect, it, vi } from "vitest";
 import { createLocks, lockedResponse } from "../../../packages/sdk/core/index.ts";
 import { idempotency, lockRoute } from "../../../packages/sdk/http/hono/index.ts";
@@ -22,25 +22,25 @@ const newName = () => crypto.randomUUID();
 const slowStore: typeof store = { ...store, run: (...call) => sleep(5).then(() => store.run(...call)) };
 const keyed = { store: slowStore, scope: () => "ann" };
 
-const MIDDLEWARE: Record<string, MiddlewareHandler> = {
-  lockRoute: lockRoute(newName, { locks }),
-  idempotency: idempotency(keyed) as MiddlewareHandler,
-};
-const WRAPPERS: Record<string, (c: Context, respond: Respond) => Promise<Response>> = {
-  lockedResponse: (_, respond) => lockedResponse(locks, newName(), respond),
-  idempotent: (c, respond) => idempotent(respond, keyed)(c.req.raw),
+type Route = (c: Context) => Response | Promise<Response>;
+
+const WRAPPERS: Record<string, (route: Route) => Route> = {
+  lockRoute: (route) => lockRoute(newName, { locks }, route),
+  idempotency(route) {
+    const app = new Hono().post("/", idempotency(keyed), route);
+    return (c) => app.fetch(c.req.raw);
+  },
+  lockedResponse: (route) => (c) => lockedResponse(locks, newName(), () => route(c)),
+  idempotent: (route) => (c) => idempotent(() => route(c), keyed)(c.req.raw),
 };
 
-/** @param form - Wrappers and middleware, outermost first. */
+/** @param form - Names of wrappers, outermost first. */
 async function send(form: readonly string[], respond: Respond, key = newName()): Promise<Response> {
-  const app = new Hono();
-  for (const name of form) if (MIDDLEWARE[name]) app.use(MIDDLEWARE[name]);
-  const wrap = WRAPPERS[form.at(-1) ?? ""];
-  app.post("/", (c) => (wrap ? wrap(c, respond) : respond()));
-  return app.request("/", { method: "POST", headers: { "idempotency-key": key } });
+  const route = form.reduceRight<Route>((inner, name) => WRAPPERS[name]?.(inner) ?? inner, respond);
+  return new Hono().post("/", route).request("/", { method: "POST", headers: { "idempotency-key": key } });
 }
 
-const SINGLE = [...Object.keys(MIDDLEWARE), ...Object.keys(WRAPPERS)];
+const SINGLE = Object.keys(WRAPPERS);
 const readerOf = ({ body }: Response) => (body as ReadableStream<Uint8Array>).getReader();
 
 /** Counts what an always-ready source produces ahead of a reader that takes one chunk per turn, as a socket might. */
@@ -77,8 +77,10 @@ describe.each(SINGLE)("a response stream that always has data ready, wrapped in 
     // Unless a response is marked as a stream, its start is collected first, to store it or to replace it with a 503.
     const collected = type === "text/csv" && name !== "lockedResponse" ? chunksIn(64 * KB) + 3 : 0;
     const batch = name.startsWith("lock") ? Math.min(128, chunksIn(64 * KB)) : 0;
-    expect(wrapped.chunksAtFirstByte - plain.chunksAtFirstByte).toBeLessThanOrEqual(collected + 3 * batch);
     const readAhead = name.startsWith("lock") ? chunksIn(1024 * KB) + batch : collected;
+    // `lockRoute` keeps reading while it waits to see whether an unmarked body ends right away.
+    const beforeFirstByte = name === "lockRoute" && collected > 0 ? readAhead : collected + 3 * batch;
+    expect(wrapped.chunksAtFirstByte - plain.chunksAtFirstByte).toBeLessThanOrEqual(beforeFirstByte);
     expect(wrapped.peakChunks - plain.peakChunks).toBeLessThanOrEqual(readAhead);
   });
 });

@@ -20,9 +20,7 @@ export interface SlowWork {
   work(): Promise<void>;
 }
 
-/** Inside the handler, a timeout response with Retry-After would release the key unless the handler has committed. */
-const timeoutHeaders = (place: TimeoutPlan["place"]) =>
-  place === "in front" || place === "after next()" ? { "retry-after": "1" } : {};
+const TIMEOUT_HEADERS = { "retry-after": "1" };
 
 export function slowExpressApp(
   { place, action: way, status, style }: TimeoutPlan,
@@ -31,9 +29,7 @@ export function slowExpressApp(
 ): RequestListener {
   const setTimer: RequestHandler = (_request, response, next) =>
     onTimeUp(() =>
-      way === "answers"
-        ? response.status(status).set(timeoutHeaders(place)).send("slow")
-        : next(httpError(status)),
+      way === "answers" ? response.status(status).set(TIMEOUT_HEADERS).send("slow") : next(httpError(status)),
     );
   const timeout: RequestHandler = (request, response, next) => {
     setTimer(request, response, next);
@@ -66,10 +62,7 @@ export async function slowFastifyApp(
   const setTimer = (reply: FastifyReply) =>
     onTimeUp(() =>
       way === "answers"
-        ? reply
-            .code(status)
-            .headers(timeoutHeaders(place === "in front" ? place : "in the handler"))
-            .send("slow")
+        ? reply.code(status).headers(TIMEOUT_HEADERS).send("slow")
         : reply.send(httpError(status)),
     );
   const app = fastify();

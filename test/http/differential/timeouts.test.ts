@@ -15,21 +15,18 @@ import { type SlowWork, slowExpressApp, slowFastifyApp, type TimeoutPlan } from 
 // Tests requests that end without the handler's response. The work must run once, and the key must not stay in
 // progress.
 
-const options = { store: memoryStore() };
+const options = { store: memoryStore(), scope: () => "ann" };
 const same = <T>(handler: T) => handler;
 const inExpress = (handler: RequestHandler) => forExpress.idempotent(handler, options);
 const inFastify = (handler: RouteHandlerMethod) => forFastify.idempotent(handler, options);
 
-const timeouts: fc.Arbitrary<TimeoutPlan> = fc
-  .record({
-    place: oneOf("in front", "in the handler", "in a router", "in a hidden router", "after next()"),
-    action: oneOf("answers", "passes on an error"),
-    status: oneOf(408, 429, 500, 503, 504),
-    style: oneOf("async", "callback"),
-    workEnds: oneOf("at once", "after the response"),
-  })
-  // Inside the handler, a timeout's 429 is indistinguishable from a callback's, which releases the key.
-  .filter(({ place, status }) => place === "in front" || status !== 429);
+const timeouts: fc.Arbitrary<TimeoutPlan> = fc.record({
+  place: oneOf("in front", "in the handler", "in a router", "in a hidden router", "after next()"),
+  action: oneOf("answers", "passes on an error"),
+  status: oneOf(408, 429, 500, 503, 504),
+  style: oneOf("async", "callback"),
+  workEnds: oneOf("at once", "after the response"),
+});
 
 const retry = (url: string, id: string) =>
   vi.waitFor(async () => {
@@ -71,15 +68,19 @@ it.each([
   ["Fastify", slowFastifyApp, inFastify],
 ] as const)(
   "in %s, idempotent() leaves a timeout's response unchanged, and a retry doesn't repeat the work",
-  async (_, create, wrap) => {
+  async (form, create, wrap) => {
     const property = fc.asyncProperty(timeouts, async (timeout) => {
       const { first } = await play(timeout, (slow) => create(timeout, slow, same));
       const { last, ...played } = await play(timeout, (slow) => create(timeout, slow, wrap as typeof same));
       expect(played).toEqual({ first, runs: 1 });
-      // Once the handler has returned, a timeout's 500 is indistinguishable from the framework's.
-      const hasEnded = timeout.style === "callback" || timeout.workEnds === "at once";
-      if (timeout.place === "in front" && !(timeout.status === 500 && hasEnded))
-        expect(last.body).toContain("answer-not-kept");
+      const { place, status, style, workEnds } = timeout;
+      // A router's promise, or one that only calls `next()`, doesn't cover the route's work.
+      const isHandlerWrapped = form === "Fastify" || place === "in front" || place === "in the handler";
+      const isPending = isHandlerWrapped && style === "async";
+      const isReplayed = last.status === first.status && last.body === first.body;
+      if (!isPending || ![408, 503, 504].includes(status)) expect(isReplayed).toBe(true);
+      else if (workEnds === "after the response") expect(last.body).toContain("answer-not-kept");
+      else expect(isReplayed || last.body.includes("answer-not-kept")).toBe(true);
     });
     await fc.assert(property, { numRuns: 50, endOnFailure: true });
   },
@@ -87,34 +88,42 @@ it.each([
 
 type Destroy = (response: { destroy(): unknown }, socket: { destroy(error?: Error): unknown }) => unknown;
 
-const DESTROYS: [string, Destroy][] = [
-  ["its response", (response) => void response.destroy()],
-  ["its socket", (_, socket) => void socket.destroy()],
+// A destroyed socket looks like a disconnect, after which a callback may still respond.
+const DESTROYS: [string, Destroy, { lockAtMostForMs?: number }][] = [
+  ["at once if the handler destroys its response", (response) => void response.destroy(), {}],
   [
-    "its socket asynchronously",
-    (_, socket) => new Promise(setImmediate).then(() => void socket.destroy(new Error())),
+    "after lockAtMostForMs if the handler destroys its socket",
+    (_, socket) => void socket.destroy(),
+    { lockAtMostForMs: 1000 },
   ],
 ];
 
-it.each(DESTROYS)(
-  "a retry gets answer-not-kept instead of in-progress if the handler destroys %s",
-  async (_, given) => {
-    const destroy = vi.fn(given);
-    const viaExpress = express().use(inExpress(({ socket }, response) => destroy(response, socket)));
-    const viaFastify = fastify().post(
-      "/",
-      inFastify(({ socket }, { raw }) => destroy(raw, socket)),
-    );
-    await viaFastify.ready();
-    for (const app of [viaExpress, viaFastify.routing]) {
-      const id = crypto.randomUUID();
-      await using server = await serve(app);
-      expect(await send(server.url, { id })).toBe(INCOMPLETE_RESPONSE);
-      expect((await retry(server.url, id)).body).toContain("answer-not-kept");
-    }
-    expect(destroy).toHaveBeenCalledTimes(2);
-  },
-);
+it.each(DESTROYS)("a retry gets answer-not-kept %s", async (_, given, limit) => {
+  const destroy = vi.fn(given);
+  const viaExpress = express().use(
+    forExpress.idempotent<RequestHandler>(({ socket }, response) => destroy(response, socket), {
+      ...options,
+      ...limit,
+    }),
+  );
+  const viaFastify = fastify().post(
+    "/",
+    forFastify.idempotent<RouteHandlerMethod>(({ socket }, { raw }) => destroy(raw, socket), {
+      ...options,
+      ...limit,
+    }),
+  );
+  await viaFastify.ready();
+  for (const app of [viaExpress, viaFastify.routing]) {
+    const id = crypto.randomUUID();
+    await using server = await serve(app);
+    expect(await send(server.url, { id })).toBe(INCOMPLETE_RESPONSE);
+    await expect
+      .poll(async () => (await send(server.url, { id })).body, { timeout: 20_000 })
+      .toContain("answer-not-kept");
+  }
+  expect(destroy).toHaveBeenCalledTimes(2);
+});
 
 it("a retry gets the response that a callback sends after a server timeout destroys the socket", async () => {
   const id = crypto.randomUUID();

@@ -38,7 +38,7 @@ function withLockedResponse(locks: Locks, cancelOnDisconnect: boolean): Wrappers
 const FORMS: Record<string, (locks: Locks) => Wrappers> = {
   lockedResponse: (locks) => withLockedResponse(locks, false),
   "lockedResponse with cancelOnDisconnect": (locks) => withLockedResponse(locks, true),
-  lockRoute: (locks) => ({ middleware: lockRoute((c) => nameOf(c.req.raw), { locks }) }),
+  lockRoute: (locks) => ({ wrapRoute: (handler) => lockRoute((c) => nameOf(c.req.raw), { locks }, handler) }),
 };
 
 beforeAll(() => void vi.spyOn(console, "error").mockImplementation(() => {}));

@@ -7,12 +7,13 @@ import * as forExpress from "../../../packages/sdk/http/express/index.ts";
 import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
 import { idempotency } from "../../../packages/sdk/http/hono/index.ts";
 import { idempotent, idempotentRun } from "../../../packages/sdk/http/index.ts";
+import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../support/event-order.ts";
 import { serve } from "../../support/http-server.ts";
 import { headersForAnn } from "../payment-app.ts";
 import { httpError, optionsWith } from "./express-and-fastify-helpers.ts";
 
-// After `commit()`, no response lets the handler run again, in any framework.
+// Only `release()` lets the handler run again, in any framework.
 
 /** Handles a request and returns the response status. */
 type Pay = (request: object) => number;
@@ -61,57 +62,51 @@ const FORMS: Record<string, (pay: Pay) => App | Promise<App>> = {
   },
 };
 
-describe.each(Object.entries(FORMS))("idempotentRun().commit() in %s", (_, create) => {
-  it.each([400, 409, 429, 503])(
-    "prevents a retry from rerunning the handler after a %i, even with a different body",
+describe.each(Object.entries(FORMS))("idempotentRun().release() in %s", (_, create) => {
+  /** Sends each body with the same key. Returns the statuses and the number of runs. */
+  async function play(status: number, releases: number, bodies: readonly string[]) {
+    let runs = 0;
+    const send = await create((request) => {
+      if (++runs <= releases) idempotentRun(request)?.release();
+      return status;
+    });
+    const headers = headersForAnn();
+    const statuses: number[] = [];
+    for (const body of bodies) statuses.push((await send({ method: "POST", headers, body })).status);
+    return { statuses, runs };
+  }
+
+  it.each([400, 409, 429, 503])("is needed to rerun the handler after a %i", async (status) => {
+    expect(await play(status, 0, ["[1]", "[1]", "[2]"])).toEqual({
+      statuses: [status, status, 422],
+      runs: 1,
+    });
+  });
+
+  it.each([400, 429, 500, 503])(
+    "frees the key for one more run after a %i, even with a different body",
     async (status) => {
-      let tries = 0;
-      const send = await create((request) => {
-        if (++tries === 1) return 429;
-        idempotentRun(request)?.commit();
-        return status;
+      expect(await play(status, 1, ["[1]", "[2]", "[2]", "[1]"])).toEqual({
+        statuses: [status, status, status, 422],
+        runs: 2,
       });
-      const headers = headersForAnn();
-      const statuses: number[] = [];
-      for (const body of ["[1]", "[1]", "[1]", "[2]"])
-        statuses.push((await send({ method: "POST", headers, body })).status);
-      // After next(), a 503 could come from a timeout, so it isn't replayed.
-      expect(statuses).toEqual([429, status, expect.toBeOneOf([status, 409]), 422]);
-      expect(tries).toBe(2);
     },
   );
 });
 
-it.each([
-  ["before", [503, 503], ["charged"]],
-  ["after", [503, 201], ["lost", "charged"]],
-])(
-  "a handler charges only once if it calls commit() %s its own timeout sends 503 with Retry-After",
-  async (when, statuses, steps) => {
-    const bankHasAnswered = gate();
-    const done: string[] = [];
-    let tries = 0;
-    const send = await overExpress(
-      inExpress(async (request, response) => {
-        const isFirst = ++tries === 1;
-        if (when === "before") idempotentRun(request)?.commit();
-        if (isFirst) {
-          setImmediate(() => response.status(503).set("retry-after", "1").end());
-          await bankHasAnswered.opened;
-        }
-        try {
-          idempotentRun(request)?.commit();
-          done.push("charged");
-        } catch (error) {
-          done.push(Object(error).code);
-        }
-        if (!isFirst) response.sendStatus(201);
-      }),
-    );
-    const init = { method: "POST", headers: headersForAnn(), body: "{}" };
-    const first = await send(init);
-    bankHasAnswered.open();
-    expect([first.status, (await send(init)).status]).toEqual(statuses);
-    expect(done).toEqual(steps);
-  },
-);
+it("release() frees the key only once the handler ends if it's still working after its 503", async () => {
+  const cleanedUp = gate();
+  const store = memoryStore();
+  let runs = 0;
+  const handler: RequestHandler = async (request, response) => {
+    if (++runs > 1) return void response.sendStatus(201);
+    idempotentRun(request)?.release();
+    response.sendStatus(503);
+    await cleanedUp.opened;
+  };
+  const send = await overExpress(forExpress.idempotent(handler, { store, scope: () => "ann" }));
+  const init = { method: "POST", headers: headersForAnn(), body: "{}" };
+  expect([(await send(init)).status, (await send(init)).status]).toEqual([503, 409]);
+  cleanedUp.open();
+  await expect.poll(async () => (await send(init)).status).toBe(201);
+});
