@@ -53,14 +53,15 @@ function mayBeLost(form: string, plan: Plan, expected: ReceivedResponse): boolea
   // This handler's promise is still pending after it starts its 503, as if a timeout had responded.
   const mayBeTimeout =
     form === "Express" && style === "async" && reply === "written" && expected.status === 503;
-  // Fastify's compression turns a string into a stream, and after an invalid header, it writes without a Content-Length.
-  const isStreamed =
-    STREAMED_REPLIES.includes(reply) ||
-    (form === "Fastify" && (around === "rewriting" || header === INVALID_HEADER));
+  // Fastify's compression turns a string into a stream.
+  const isStreamed = STREAMED_REPLIES.includes(reply) || (form === "Fastify" && around === "rewriting");
+  // Fastify's last error handler destroys the response if the client has left.
+  const isDestroyed = form === "Fastify" && header === INVALID_HEADER && leaves !== "never";
   const mayBeCutShort = /Express|Fastify/.test(form) ? leaves !== "never" : leaves === "during the body";
   return (
     isUnseen ||
     mayBeTimeout ||
+    isDestroyed ||
     (isStreamed && mayBeCutShort) ||
     expected === INCOMPLETE_RESPONSE ||
     reply === "broken off" ||

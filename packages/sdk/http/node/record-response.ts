@@ -116,7 +116,7 @@ export function startRecording(response: ServerResponse, outputMethods: OutputMe
       const responseHead = headIfFirstWrite();
       const canWriteMore = outputMethods.write(...args);
       recordWrite(responseHead, args);
-      // Many Fastify versions send a whole body with `write`.
+      // A chunk that fills the Content-Length is whole. Older Fastify versions send every body this way.
       if (remainingBytes !== 0) markStreaming();
       return canWriteMore;
     },
