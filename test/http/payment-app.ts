@@ -44,6 +44,9 @@ export interface AppOptions {
   readonly around?: (guard: MiddlewareHandler) => readonly MiddlewareHandler[];
 }
 
+/** A `scope` function for Hono. */
+export const byToken = (c: Context) => c.req.header("authorization");
+
 /** The default handler. `createPaymentApp` adds the run number in `x-run` to distinguish replays from new runs. */
 const pay: RouteHandler = (c) =>
   c.json({ paid: true }, 201, { location: "/payments/1", "set-cookie": "session=secret" });
@@ -56,7 +59,7 @@ export function createPaymentApp(
   const defaultKey = `"${crypto.randomUUID()}"`;
   const store: Store = restStore({ url: gateway.url, token: TOKEN, fetch: network.fetch, timeoutMs: 1000 });
   const hono = new Hono();
-  const middleware = around(idempotency({ store, ...options }) as MiddlewareHandler);
+  const middleware = around(idempotency({ store, scope: byToken, ...options }) as MiddlewareHandler);
   hono.all("*", ...(middleware as [MiddlewareHandler]), async (c) => {
     runs.count++;
     const response = await work(c, c.get("idempotency" as never) as IdempotentRun | undefined);
@@ -108,6 +111,24 @@ export async function summarizeError(response: Response): Promise<string> {
   const { code } = (await response.json()) as { code: string };
   const retryAfter = response.headers.get("retry-after");
   return `${response.status} ${code}${retryAfter === null ? "" : `, retry after ${retryAfter} s`}`;
+}
+
+/** Summarizes a response as its status and its body or problem code, such as `201 paid (replayed)`. */
+export async function summarize(response: Response): Promise<string> {
+  const isProblem = response.headers.get("content-type") === "application/problem+json";
+  const summary = `${response.status} ${isProblem ? (await response.json()).code : await response.text()}`;
+  return response.headers.has("idempotent-replayed") ? `${summary} (replayed)` : summary;
+}
+
+export type Route = (request: Request) => Response | Promise<Response>;
+
+/** Returns a function that posts to `/pay`, always with the same key, and summarizes the response. */
+export function callerOf(route: Route): (init?: RequestInit) => Promise<string> {
+  const headers = headersForAnn();
+  return async (init = {}) => {
+    const request = { method: "POST", ...init, headers: { ...headers, ...init.headers } };
+    return summarize(await route(new Request("http://app/pay", request)));
+  };
 }
 
 /** Creates an app whose handler is blocked mid-request until the test calls `open`. */

@@ -7,6 +7,7 @@ import { actualLossSignal } from "../../core/lease/actual-loss-signal.ts";
 import { withResolvers } from "../../core/promise-with-resolvers.ts";
 import { isStreamingResponse, readBodyUpTo } from "../body-streams.ts";
 import { BUFFER_TIMEOUT_MS, waitBriefly } from "../response-timeouts.ts";
+import { watchDisconnect } from "../watch-disconnect.ts";
 
 /** The part of `Locks` that `lockRoute` uses. */
 export interface RouteLocks {
@@ -17,17 +18,23 @@ export interface RouteLocks {
 export interface RouteLock {
   readonly locks: RouteLocks;
   readonly name: string;
-  readonly options: RequestOptions;
+  readonly options: RequestOptions & { readonly signal: AbortSignal };
   readonly waitUntil: ((promise: Promise<unknown>) => void) | undefined;
 }
 
 /** Responses up to this size are buffered, so they keep their Content-Length, and a lost lock can still be a 503. */
 const MAX_BUFFERED_BYTES = 65_536;
 
-/** Like `lockedResponse`, but a slow release delays the response only briefly, and a short body is sent whole. */
+/**
+ * Like `lockedResponse`, but a slow release delays the response only briefly, and a short body is sent whole.
+ *
+ * @param onPartialBody - Called if a disconnect may have cut the body short. An outer wrapper can't tell, because it gets
+ * the body later, and a buffered one no longer looks like a stream.
+ */
 export async function respondUnderLock(
   { locks, name, options, waitUntil }: RouteLock,
   fn: (lease: Lease) => Promise<Response>,
+  onPartialBody: (() => void) | undefined,
 ): Promise<Response> {
   const workEnded = withResolvers<Lease>();
   function request(_name: string, requestOptions: RequestOptions, work: (lease: Lease) => Promise<unknown>) {
@@ -48,7 +55,18 @@ export async function respondUnderLock(
     return Promise.race([lockEnded, resultIfReleaseIsSlow]);
   }
 
-  const response = await lockedResponse({ request } as Pick<Mutexes, "request">, name, options, fn);
+  async function respond(lease: Lease): Promise<Response> {
+    if (!onPartialBody) return fn(lease);
+    const disconnectWatcher = watchDisconnect(options.signal);
+    void workEnded.promise.then(disconnectWatcher.stop);
+    const response = await fn(lease);
+    // Bun drops the Content-Type of a Blob or form unless the headers are read before the body.
+    const mayBePartial = disconnectWatcher.beforeBody(response?.headers ? response.body : null);
+    void workEnded.promise.then(() => mayBePartial() && onPartialBody());
+    return response;
+  }
+
+  const response = await lockedResponse({ request } as Pick<Mutexes, "request">, name, options, respond);
   if (!response.body || isStreamingResponse(response)) return response;
   if (!(await raceTimeout(systemClock, BUFFER_TIMEOUT_MS, workEnded.promise, undefined))) return response;
   const body = await readBodyUpTo(response.body, MAX_BUFFERED_BYTES);
