@@ -3,9 +3,10 @@ import { possibleOnceKeys } from "../../packages/sdk/http/derive-once-key.ts";
 import { idempotent, onceKeyOfRequest } from "../../packages/sdk/http/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
+import { byAuthorization } from "../support/authorization-scope.ts";
 
 it.each([
-  ["its headers", {}, "Bearer ann", "order-7"],
+  ["its headers", { scope: byAuthorization }, "Bearer ann", "order-7"],
   ["numeric scope and key options", { scope: () => 42, key: () => 7 }, 42, 7],
 ])(
   "onceKeyOfRequest returns the key that once.forget() needs for a request identified by %s",

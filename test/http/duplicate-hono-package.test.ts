@@ -6,7 +6,7 @@ import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { lockService, type RequestEvent } from "../../packages/service/server/index.ts";
 import { OPERATOR_KEY, OPERATOR_REQUEST_INIT } from "../../packages/service/server/test-service.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { headersForAnn } from "./payment-app.ts";
+import { byToken, headersForAnn } from "./payment-app.ts";
 
 /** A second copy of the same Hono version. The CommonJS build has its own classes and symbols. */
 const other = createRequire(import.meta.url)("hono") as { Hono: new () => Hono };
@@ -20,8 +20,8 @@ onEveryEngine("an app that uses a different copy of Hono than Holdfast does", (f
     const app = new other.Hono();
     app.post(
       "/orders",
-      idempotency({ store: restStore(redis()) }),
       validator("json", (order, c) => (order === "bad" ? c.text("bad", 400) : order)),
+      idempotency({ store: restStore(redis()), scope: byToken }),
       (c) => c.json({ run: ++runs }, 201),
     );
     const headers = headersForAnn();
@@ -41,7 +41,10 @@ onEveryEngine("an app that uses a different copy of Hono than Holdfast does", (f
 
   it("exposes the lockRoute lease as c.var.lease", async () => {
     const app = new other.Hono();
-    app.post("/alone", lockRoute("alone", { store: restStore(redis()) }), (c) => c.json(c.var.lease.name));
+    app.post(
+      "/alone",
+      lockRoute("alone", { store: restStore(redis()) }, (c) => c.json(c.var.lease.name)),
+    );
     expect(await (await app.request("/alone", { method: "POST" })).json()).toBe("alone");
   });
 
@@ -51,7 +54,9 @@ onEveryEngine("an app that uses a different copy of Hono than Holdfast does", (f
       Object.defineProperty(c, "header", { get: () => header });
       return next();
     });
-    app.post("/orders", idempotency({ store: restStore(redis()) }), (c) => c.redirect("/orders/1", 303));
+    app.post("/orders", idempotency({ store: restStore(redis()), scope: byToken }), (c) =>
+      c.redirect("/orders/1", 303),
+    );
     const { status, headers } = await app.request("/orders", { method: "POST", headers: headersForAnn() });
     expect([status, headers.get("location")]).toEqual([303, "/orders/1"]);
   });

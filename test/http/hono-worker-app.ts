@@ -12,7 +12,10 @@ interface Env {
 const app = new Hono<Env>();
 const store = (c: { env: Env["Bindings"] }) => restStore({ url: c.env.GATEWAY_URL, token: c.env.TOKEN });
 
-app.use("/payments", idempotency<Env>({ store, waitMs: 20_000 }));
+app.use(
+  "/payments",
+  idempotency<Env>({ store, scope: (c) => c.req.header("authorization"), waitMs: 20_000 }),
+);
 app.post("/payments", async (c) => {
   const effect = await fetch(`${c.env.EFFECTS_URL}/${(c.get("idempotency" as never) as IdempotentRun).key}`, {
     method: "POST",
@@ -20,12 +23,15 @@ app.post("/payments", async (c) => {
   return c.json({ effect: await effect.text(), body: await c.req.json() }, 201);
 });
 
-app.post("/slowly", lockRoute<Env>("slowly", { store, ttlMs: 2000 }), (c) =>
-  streamText(c, async (stream) => {
-    await stream.write("begun ");
-    await fetch(`${c.env.EFFECTS_URL}/slow`, { method: "POST" });
-    await stream.write("ended");
-  }),
+app.post(
+  "/slowly",
+  lockRoute("slowly", { store, ttlMs: 2000 }, (c) =>
+    streamText(c, async (stream) => {
+      await stream.write("begun ");
+      await fetch(`${c.env.EFFECTS_URL}/slow`, { method: "POST" });
+      await stream.write("ended");
+    }),
+  ),
 );
 
 export default app;

@@ -1,5 +1,4 @@
 import { type Context, Hono } from "hono";
-import { every } from "hono/combine";
 import { streamText } from "hono/streaming";
 import { expect, it, vi } from "vitest";
 import { faultyFetch } from "../../packages/dev/testing/index.ts";
@@ -10,6 +9,7 @@ import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import {
   type AppOptions,
   busyApp,
+  byToken,
   createPaymentApp,
   headersForAnn,
   type RequestSpec,
@@ -42,32 +42,6 @@ onEveryEngine("a request with an Idempotency-Key when failures occur", (fixture)
     app.network.clear();
     expect((await app.send()).status).toBe(201);
   });
-
-  it.each([
-    [503, "the app"],
-    [200, "the app"],
-    [503, "a mounted app"],
-    [503, "every()"],
-  ] as const)(
-    "can be retried if onError replaces lockRoute's 503 with a custom %i response in %s",
-    async (status, place) => {
-      const network = faultyFetch();
-      const database = { url: fixture.gateway.url, token: TOKEN };
-      const guard = idempotency({ store: restStore(database) });
-      const lock = lockRoute(fixture.name(), { store: restStore({ ...database, fetch: network.fetch }) });
-      const pay = vi.fn(async (c: Context) => c.text("paid", 201));
-      const routes = new Hono().onError((_, c) => c.text("sorry", status));
-      if (place === "every()") routes.post("/pay", every(guard, lock, pay));
-      else routes.post("/pay", guard, lock, pay);
-      const app = place === "a mounted app" ? new Hono().route("/", routes) : routes;
-      const request = { method: "POST", headers: headersForAnn() };
-      network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
-      expect(await (await app.request("/pay", request)).text()).toBe("sorry");
-      network.clear();
-      expect(await (await app.request("/pay", request)).text()).toBe("paid");
-      expect(pay).toHaveBeenCalledOnce();
-    },
-  );
 
   /** Simulates a crash: the process loses its store mid-request, and the key's lease expires. */
   async function afterCrash(options: AppOptions["options"]) {
@@ -141,14 +115,20 @@ onEveryEngine("when the store stops responding after the handler has done its wo
       silence();
       return c.json({ run: ++runs.count }, status);
     };
-    app.post("/once", idempotency({ store }), answer(201));
-    app.post("/once/declined", idempotency({ store }), answer(409));
-    app.post("/alone", lockRoute("alone", { store }), answer(201));
-    app.post("/streamed", lockRoute("streamed", { store }), (c) =>
-      streamText(c, async (stream) => {
-        silence();
-        await stream.write(JSON.stringify({ run: ++runs.count }));
-      }),
+    app.post("/once", idempotency({ store, scope: byToken }), answer(201));
+    app.post("/once/released", idempotency({ store, scope: byToken }), (c: Context) => {
+      c.var.idempotency?.release();
+      return answer(409)(c);
+    });
+    app.post("/alone", lockRoute("alone", { store }, answer(201)));
+    app.post(
+      "/streamed",
+      lockRoute("streamed", { store }, (c) =>
+        streamText(c, async (stream) => {
+          silence();
+          await stream.write(JSON.stringify({ run: ++runs.count }));
+        }),
+      ),
     );
     const left: Promise<unknown>[] = [];
     const request = { method: "POST", headers: headersForAnn() };
@@ -156,7 +136,7 @@ onEveryEngine("when the store stops responding after the handler has done its wo
     return { post, network, left };
   }
 
-  it.each(["/once", "/once/declined", "/alone", "/streamed"])(
+  it.each(["/once", "/once/released", "/alone", "/streamed"])(
     "the client gets the response from %s within a second",
     async (path) => {
       const { post, network } = appWith();

@@ -7,9 +7,10 @@ import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency } from "../../packages/sdk/http/hono/index.ts";
 import { type IdempotentOptions, idempotent, idempotentRun } from "../../packages/sdk/http/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
+import { byAuthorization } from "../support/authorization-scope.ts";
 import { gate } from "../support/event-order.ts";
 import { disconnect, onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { headersForAnn, summarizeError } from "./payment-app.ts";
+import { byToken, headersForAnn, summarizeError } from "./payment-app.ts";
 
 // Tests behavior specific to the fetch handler wrapper. See adapters/ for cases common to all wrappers.
 
@@ -40,12 +41,12 @@ onEveryEngine("idempotent() for fetch handlers", (fixture) => {
 
   function wrap(
     handler: (request: Request) => Response | Promise<Response>,
-    options: IdempotentOptions<[Request]> = {},
+    options: Partial<IdempotentOptions<[Request]>> = {},
   ) {
     const network = faultyFetch();
     const store = restStore({ url: fixture.gateway.url, token: TOKEN, fetch: network.fetch });
     const runs = vi.fn(handler);
-    return { runs, network, handle: idempotent(runs, { store, ...options }) };
+    return { runs, network, handle: idempotent(runs, { store, scope: byAuthorization, ...options }) };
   }
 
   it("passes the arguments, `this`, and response through unchanged, and uses a Worker's env and ctx", async () => {
@@ -59,7 +60,7 @@ onEveryEngine("idempotent() for fetch handlers", (fixture) => {
         return response;
       },
     );
-    const worker = { fetch: idempotent(fetch) };
+    const worker = { fetch: idempotent(fetch, { scope: byAuthorization }) };
     const args = [requests()(), variables(), { waitUntil: vi.fn() }] as const;
     expect(await worker.fetch(...args)).toBe(response);
     expect(await response.text()).toBe("paid");
@@ -81,28 +82,45 @@ onEveryEngine("idempotent() for fetch handlers", (fixture) => {
     const send = async (user: string) =>
       (await handler({ request: request(), locals: { user }, platform: { env: variables() } })).text();
     expect([await send("ann"), await send("bob")]).toEqual(["ann", "bob"]);
-    expectTypeOf(idempotent(async (request) => new Response(request.url))).parameters.toEqualTypeOf<
-      [request: Request]
-    >();
+    expectTypeOf(
+      idempotent(async (request) => new Response(request.url), { scope: byAuthorization }),
+    ).parameters.toEqualTypeOf<[request: Request]>();
     const withoutParameters = idempotent(() => new Response(), { env: variables(), scope: ({ url }) => url });
     expect((await withoutParameters(request())).status).toBe(200);
+  });
+
+  it("provides the run for both an event and its request, if the handler takes an event", async () => {
+    const runs: unknown[] = [];
+    const action = idempotent(
+      (event: { request: Request }) => {
+        runs.push(idempotentRun(event), idempotentRun(event.request));
+        return new Response();
+      },
+      { env: variables(), scope: () => "ann" },
+    );
+    const request = requests()();
+    await action({ request });
+    expect(runs[0]).toMatchObject({ key: request.headers.get("idempotency-key") });
+    expect(runs[1]).toBe(runs[0]);
   });
 
   it("keeps keys separate for each HOLDFAST_NAMESPACE in env", async () => {
     const runs = vi.fn((_: Request) => new Response());
     const request = requests();
     for (const HOLDFAST_NAMESPACE of ["staging", "production", "staging"])
-      await idempotent(runs, { env: { ...variables(), HOLDFAST_NAMESPACE } })(request());
+      await idempotent(runs, { env: { ...variables(), HOLDFAST_NAMESPACE }, scope: byAuthorization })(
+        request(),
+      );
     expect(runs).toHaveBeenCalledTimes(2);
   });
 
   it.each<[string, () => unknown, string]>([
     ["Next's redirect()", () => nextError("NEXT_REDIRECT;replace;/paid;307;"), "307 /paid"],
     ["Next's notFound()", () => nextError("NEXT_HTTP_ERROR_FALLBACK;404"), "404 "],
-    ["Next's unauthorized()", () => nextError("NEXT_HTTP_ERROR_FALLBACK;401"), "runs again"],
+    ["Next's unauthorized()", () => nextError("NEXT_HTTP_ERROR_FALLBACK;401"), "401 "],
     ["SvelteKit's redirect()", () => new Redirect(), "303 /paid"],
     ["SvelteKit's error(402)", () => new HttpError(402), '402 {"message":"no"}'],
-    ["SvelteKit's error(429)", () => new HttpError(429), "runs again"],
+    ["SvelteKit's error(429)", () => new HttpError(429), '429 {"message":"no"}'],
     ["a Response, as in Remix", () => new Response("declined", { status: 402 }), "402 declined"],
     [
       "React Router's data()",
@@ -123,9 +141,9 @@ onEveryEngine("idempotent() for fetch handlers", (fixture) => {
       const { handle } = wrap(() => Promise.reject(thrown));
       const request = requests();
       await expect(handle(request())).rejects.toBe(thrown);
-      const again = await handle(request()).catch(() => undefined);
-      const seen = again && `${again.status} ${again.headers.get("location") ?? (await again.text())}`;
-      expect(seen?.replace(/^409 .*may or may not.*/, "cut off") ?? "runs again").toBe(expected);
+      const again = await handle(request());
+      const seen = `${again.status} ${again.headers.get("location") ?? (await again.text())}`;
+      expect(seen.replace(/^409 .*may or may not.*/, "cut off")).toBe(expected);
     },
   );
 
@@ -148,7 +166,7 @@ onEveryEngine("idempotent() for fetch handlers", (fixture) => {
     const once = createOnce({ store });
     const handle = idempotent(
       (_request: Request, _env: object, _context: object) => opened.then(() => new Response("paid")),
-      { once: () => once, timeoutMs: 50 },
+      { once: () => once, scope: byAuthorization, timeoutMs: 50 },
     );
     const pendingWork: Promise<unknown>[] = [];
     const context = { waitUntil: (work: Promise<unknown>) => void pendingWork.push(work) };
@@ -168,7 +186,7 @@ onEveryEngine("idempotent() for fetch handlers", (fixture) => {
     const request = requests();
     const first = await handle(request());
     expect(await summarizeError(await handle(request()))).toMatch(/^409 in-progress/);
-    // The client disconnects.
+    // The client stops reading.
     void first.body?.cancel();
     await writer.write("paid");
     await writer.close();
@@ -190,10 +208,23 @@ onEveryEngine("idempotent() for fetch handlers", (fixture) => {
     expect((await other.handle(request())).status).toBe(status);
   });
 
+  it("omits Set-Cookie from a replay, along with any header that repeats the cookie", async () => {
+    const cookie = "session=s3cret; Path=/";
+    const cookies = { "set-cookie": cookie, "x-middleware-set-cookie": cookie, "x-session": cookie };
+    const others = { "x-cookie-consent": "yes", location: "/orders/1" };
+    const { handle } = wrap(() => new Response(null, { headers: { ...cookies, ...others } }));
+    const request = requests();
+    const [first, again] = [await handle(request()), await handle(request())];
+    expect(Object.fromEntries(first.headers)).toEqual({ ...cookies, ...others });
+    expect(Object.fromEntries(again.headers)).toEqual({ ...others, "idempotent-replayed": "true" });
+  });
+
   it("replays a response stored by the Hono middleware", async () => {
     const store = restStore({ url: fixture.gateway.url, token: TOKEN });
     const request = requests();
-    await new Hono().post("/orders", idempotency({ store }), (c) => c.text("by Hono")).request(request());
+    await new Hono()
+      .post("/orders", idempotency({ store, scope: byToken }), (c) => c.text("by Hono"))
+      .request(request());
     expect(await (await wrap(() => new Response("again")).handle(request())).text()).toBe("by Hono");
   });
 
@@ -246,7 +277,7 @@ onEveryEngine("idempotent() for fetch handlers", (fixture) => {
     expect(network.requests).toEqual([]);
     const withObjectKey = wrap(() => new Response(), { key: () => ({}) as never });
     expect(await summarizeError(await withObjectKey.handle(requests()()))).toBe("400 key-malformed");
-    expect(() => idempotent({} as never)).toThrow("idempotent(handler, options)");
+    expect(() => idempotent({} as never, { scope: byAuthorization })).toThrow("idempotent(handler, options)");
     expect(() => wrap(() => new Response(), { scope: "ann" as never })).toThrow("scope");
     expect(() => wrap(() => new Response(), { env: {} })).toThrow('"store" or "env"');
   });

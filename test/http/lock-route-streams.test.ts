@@ -20,10 +20,13 @@ onEveryEngine("lockRoute with a streamed response", (f) => {
       Promise.withResolvers<Lease>(),
     ];
     const body = new ReadableStream<Uint8Array>({ start: started.resolve, cancel });
-    const app = new Hono().get("/", lockRoute(name, { locks: f.client({ fetch: slowFetch }).locks }), (c) => {
-      granted.resolve(c.var.lease);
-      return new Response(body, { headers });
-    });
+    const app = new Hono().get(
+      "/",
+      lockRoute(name, { locks: f.client({ fetch: slowFetch }).locks }, (c) => {
+        granted.resolve(c.var.lease);
+        return new Response(body, { headers });
+      }),
+    );
     const source = await started.promise;
     source.enqueue(new Uint8Array(bytes));
     const response = await app.request("/", { signal: client.signal });
@@ -59,13 +62,12 @@ onEveryEngine("lockRoute with a streamed response", (f) => {
   it.each([
     ["a file", {}],
     ["an event stream", EVENTS],
-  ])("keeps streaming %s after the lease is lost", async (_, headers) => {
-    const { response, source, cancel, loseLease } = await start(headers, 100_000);
-    const received = response.arrayBuffer();
+  ])("ends %s with an error and cancels its source if the lease is lost", async (_, headers) => {
+    const { response, cancel, loseLease } = await start(headers, 100_000);
+    const failure = response.arrayBuffer().catch((error: unknown) => error);
     await loseLease();
-    source.enqueue(new Uint8Array(5));
-    source.close();
-    expect([(await received).byteLength, cancel.mock.calls]).toEqual([100_005, []]);
+    expect(await failure).toBeInstanceOf(LockLostError);
+    expect(cancel).toHaveBeenCalledExactlyOnceWith(expect.any(LockLostError));
   });
 
   it.each(["before", "after"])(
@@ -79,11 +81,11 @@ onEveryEngine("lockRoute with a streamed response", (f) => {
     },
   );
 
-  it("releases the lock before the client's cancel() resolves if the source has already ended", async () => {
+  it("releases the lock if the client cancels an unread body whose source has already ended", async () => {
     const { response, source, isHeld } = await start(EVENTS, 2 * MB);
     source.close();
     await response.body?.cancel();
-    expect(await isHeld()).toBe(false);
+    await expect.poll(isHeld, { timeout: 1000 }).toBe(false);
   });
 
   it("releases the lock if nobody reads the body, and keeps the body readable for later", async () => {

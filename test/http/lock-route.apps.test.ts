@@ -16,8 +16,11 @@ onRealEngine("lockRoute", (fixture) => {
     const app = new Hono();
     app.post(
       "/invoices/:id",
-      lockRoute((c) => `invoice:${c.req.param("id")}`, { store: store(), ...options } as LockRouteOptions),
-      (c) => handler(c, c.var.lease),
+      lockRoute(
+        (c) => `invoice:${c.req.param("id")}`,
+        { store: store(), ...options } as LockRouteOptions,
+        (c) => handler(c, c.var.lease),
+      ),
     );
     const post = async (id: string, signal?: AbortSignal) =>
       app.request(`http://app/invoices/${id}`, { method: "POST", ...(signal && { signal }) });
@@ -92,23 +95,26 @@ onRealEngine("lockRoute", (fixture) => {
     async (cause) => {
       const name = fixture.name();
       const [wrote, finish] = [gate(), gate()];
-      const app = new Hono().use(lockRoute(name, { store: store() }));
+      const app = new Hono();
       if (cause.includes("replaces"))
         app.use(async (c, next) => {
           await next();
           c.res = new Response("other");
         });
-      app.get("/chat", (c) =>
-        streamText(c, async (stream) => {
-          for (let i = 0; i < 10; i++) await stream.write("part");
-          wrote.open();
-          await finish.opened;
-        }),
+      app.get(
+        "/chat",
+        lockRoute(name, { store: store() }, (c) =>
+          streamText(c, async (stream) => {
+            for (let i = 0; i < 10; i++) await stream.write("part");
+            wrote.open();
+            await finish.opened;
+          }),
+        ),
       );
       const answer = await app.request("/chat", { method: cause.includes("HEAD") ? "HEAD" : "GET" });
       await answer.body?.cancel();
       await wrote.opened;
-      expect((await app.request("/chat")).status).toBe(409);
+      expect(await locks().tryAcquire(name)).toBeNull();
       finish.open();
       await expect.poll(async () => (await locks().inspect(name)).held, { timeout: 5000 }).toBe(false);
     },
@@ -156,8 +162,11 @@ onRealEngine("lockRoute", (fixture) => {
   it("releases the lock after a HEAD request, although the body is never read", async () => {
     const name = fixture.name();
     const app = new Hono();
-    app.get("/", lockRoute(name, { store: store() }), (c) =>
-      streamText(c, async (stream) => void (await stream.write("all"))),
+    app.get(
+      "/",
+      lockRoute(name, { store: store() }, (c) =>
+        streamText(c, async (stream) => void (await stream.write("all"))),
+      ),
     );
     expect((await app.request("/", { method: "HEAD" })).status).toBe(200);
     await expect.poll(async () => (await locks().inspect(name)).held, { timeout: 5000 }).toBe(false);
@@ -168,16 +177,12 @@ onRealEngine("lockRoute", (fixture) => {
     const order: string[] = [];
     const over = locks();
     const slowly: RouteLocks = {
-      acquire: async (name, options) => {
-        const lease = await over.acquire(name, options);
-        const release = async () => {
-          await opened;
-          order.push("released");
-          return lease.release();
-        };
-        return new Proxy(lease, {
-          get: (it, key) => (key === "release" ? release : Reflect.get(it, key, it)),
-        });
+      async request(name, options, fn) {
+        const result = await over.request(name, options, (lease) =>
+          Promise.resolve(fn(lease)).finally(() => opened),
+        );
+        order.push("released");
+        return result;
       },
     };
     const { post } = appWith((c) => streamText(c, async (stream) => void (await stream.write("all"))), {
@@ -267,8 +272,9 @@ onRealEngine("lockRoute", (fixture) => {
   it("accepts an existing client as the locks option, and throws on invalid options", async () => {
     const { post } = appWith((c, lease) => c.text(lease.name), { locks: locks(), store: undefined } as never);
     expect(await (await post("shared")).text()).toBe("invoice:shared");
-    expect(() => lockRoute("a", { locks: {} } as never)).toThrow('"locks" option must be');
+    const respond = () => new Response();
+    expect(() => lockRoute("a", { locks: {} } as never, respond)).toThrow('"locks" option must be');
     const misspelt = { store: store(), ttl: 5 } as never;
-    expect(() => lockRoute("a", misspelt)).toThrow('unknown lockRoute option "ttl"');
+    expect(() => lockRoute("a", misspelt, respond)).toThrow('unknown lockRoute option "ttl"');
   });
 });

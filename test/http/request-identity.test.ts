@@ -2,10 +2,11 @@ import { createHash } from "node:crypto";
 import { describe, expect, it } from "vitest";
 import { type IdempotentOptions, idempotent, onceKeyOfRequest } from "../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
+import { byAuthorization } from "../support/authorization-scope.ts";
 
 // Tests which requests count as the same. A false match replays the wrong response, and a missed one repeats work.
 
-interface Variation extends IdempotentOptions<[Request]> {
+interface Variation extends Partial<IdempotentOptions<[Request]>> {
   readonly url?: string;
   readonly method?: string;
   readonly headers?: Record<string, string>;
@@ -24,7 +25,11 @@ async function send(...variations: Variation[]): Promise<string[]> {
     body = "{}",
     ...options
   } of variations) {
-    const route = idempotent((_request: Request) => new Response(`run ${++runs}`), { store, ...options });
+    const route = idempotent((_request: Request) => new Response(`run ${++runs}`), {
+      store,
+      scope: byAuthorization,
+      ...options,
+    });
     const allHeaders = { authorization: "Bearer ann", "idempotency-key": "order-7", ...headers };
     const response = await route(new Request(url, { method, body, headers: allHeaders }));
     outcomes.push(response.ok ? await response.text() : (await response.json()).code);
@@ -123,7 +128,9 @@ it.each<[string, Variation, string]>([
   ["an empty Authorization header", { headers: { authorization: "" } }, "caller-unknown"],
   ["an empty scope", scopeOf(""), "caller-unknown"],
   ["NaN as its scope", scopeOf(Number.NaN), "caller-unknown"],
+  ["Infinity as its scope", scopeOf(Number.POSITIVE_INFINITY), "caller-unknown"],
   ["true as its scope", scopeOf(true), "caller-unknown"],
+  ["an object as its scope", scopeOf(new Map([["id", 7]])), "caller-unknown"],
 ])("idempotent() doesn't run the handler for a request with %s", async (_, flaw, code) => {
   expect(await send(flaw, {})).toEqual([code, "run 1"]);
 });
@@ -152,18 +159,18 @@ describe("idempotent() inside another idempotent()", () => {
     for (const user of ["ann", "bob"]) expect(await (await outer(post())).text()).toBe(user);
   });
 
-  it.each<[string, number, IdempotentOptions<[Request]>, (first: Request) => Request]>([
+  it.each<[string, number, Variation, (first: Request) => Request]>([
     ["the same Request object is sent twice", 200, {}, (first) => first],
     ["the header changes but the outer custom key doesn't", 200, keyOf("evt"), () => post("other")],
-    ["only the outer wrapper remembers a 503", 503, { remember: () => true }, () => post()],
+    ["it responds with a 503", 503, {}, () => post()],
   ])("runs the handler once if %s", async (_, status, outerOptions, retryOf) => {
     const store = memoryStore();
     let runs = 0;
     const inner = idempotent((_request: Request) => Response.json(++runs, { status }), {
       store,
-      ...scopeOf(7),
+      scope: () => 7,
     });
-    const outer = idempotent(inner, { store, ...outerOptions });
+    const outer = idempotent(inner, { store, scope: byAuthorization, ...outerOptions });
     const first = post();
     for (const request of [first, retryOf(first)]) expect(await (await outer(request)).json()).toBe(1);
   });

@@ -1,4 +1,4 @@
-import { type Context, Hono, type MiddlewareHandler } from "hono";
+import { type Context, Hono } from "hono";
 import { HTTPException } from "hono/http-exception";
 import { stream, streamText } from "hono/streaming";
 import { timeout } from "hono/timeout";
@@ -48,18 +48,14 @@ async function handler(c: Context): Promise<Response> {
 function createRoutes(): Hono {
   const idempotencyOptions = { store, scope: () => "ann", waitMs: 20_000 };
   const name = (c: Context) => c.req.header("idempotency-key") ?? "";
-  const middlewareByPath: Record<string, MiddlewareHandler[]> = {
-    "/key/timeoutMs": [idempotency({ ...idempotencyOptions, timeoutMs: TIMEOUT_MS })],
-    "/key/timeout": [idempotency(idempotencyOptions), timeout(TIMEOUT_MS)],
-    "/lock/timeoutMs": [lockRoute(name, { store, timeoutMs: TIMEOUT_MS })],
-    "/lock/timeout": [lockRoute(name, { store }), timeout(TIMEOUT_MS)],
-  };
-  const routes = new Hono().onError((error, c) =>
-    error instanceof HTTPException ? error.getResponse() : c.text(error.message, 500),
-  );
-  for (const [path, middleware] of Object.entries(middlewareByPath))
-    routes.post(path, ...(middleware as [MiddlewareHandler]), handler);
-  return routes;
+  return new Hono()
+    .onError((error, c) =>
+      error instanceof HTTPException ? error.getResponse() : c.text(error.message, 500),
+    )
+    .post("/key/timeoutMs", idempotency({ ...idempotencyOptions, timeoutMs: TIMEOUT_MS }), handler)
+    .post("/key/timeout", idempotency(idempotencyOptions), timeout(TIMEOUT_MS), handler)
+    .post("/lock/timeoutMs", lockRoute(name, { store, timeoutMs: TIMEOUT_MS }, handler))
+    .post("/lock/timeout", timeout(TIMEOUT_MS), lockRoute(name, { store }, handler));
 }
 
 export default createRoutes().route("/mounted", createRoutes());

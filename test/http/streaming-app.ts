@@ -19,7 +19,7 @@ function locks(c: Context) {
 
 export default new Hono()
   .post("/lockedResponse", (c) => lockedResponse(locks(c), newName(), () => proxy(c)))
-  .post("/lockRoute", lockRoute(newName, { store }), proxy)
+  .post("/lockRoute", lockRoute(newName, { store }, proxy))
   .post("/idempotency", idempotency({ store, scope: () => "ann" }), proxy)
   .post("/idempotent", (c) => idempotent(() => proxy(c), { store: store(c), scope: () => "ann" })(c.req.raw))
   .post("/events", (c) =>
