@@ -131,22 +131,26 @@ describe.each(Object.entries(SERVERS))("an idempotent route in %s", (form, start
     expect([await send(item), item.orders]).toEqual(["422 key-reused", 1]);
   });
 
-  it.each([400, 429, 500, 503])("replays the handler's %i", async (status) => {
+  // The Next.js example passes `scopedKey` to the shop, so it uses `remember` to allow a rerun after any error.
+  const isSafeToRerun = form === "Next.js";
+  const onRetry = isSafeToRerun ? "reruns the handler" : "doesn't rerun the handler";
+
+  it.each([400, 429, 500, 503])(`${onRetry} on retry after a %i`, async (status) => {
     const item = shop.add((response, order) =>
       response.writeHead(status, { "content-type": "application/json" }).end(String(order)),
     );
-    expect([await send(item), await retry(item)]).toEqual([`${status} 1`, `${status} 1 replayed`]);
+    const again = isSafeToRerun ? `${status} 2` : `${status} 1 replayed`;
+    expect([await send(item), await retry(item)]).toEqual([`${status} 1`, again]);
   });
 
-  it("doesn't rerun the handler on retry after it throws", async () => {
+  it(`${onRetry} on retry after it throws`, async () => {
     // Send garbage instead of closing the connection, which Deno's `fetch` would retry automatically.
     const item = shop.add((response) => response.socket?.end("not HTTP\r\n\r\n"));
     expect(await send(item)).toMatch(/^500 /);
     // A fetch handler's wrapper can't see the 500 that the framework generates from the error.
-    expect(await retry(item)).toMatch(
-      /Hono|Express|Fastify/.test(form) ? /^500 .* replayed$/s : /^409 answer-not-kept$/,
-    );
-    expect(item.orders).toBe(1);
+    const stored = /Hono|Express|Fastify/.test(form) ? /^500 .* replayed$/s : /^409 answer-not-kept$/;
+    expect(await retry(item)).toMatch(isSafeToRerun ? /^500 $/ : stored);
+    expect(item.orders).toBe(isSafeToRerun ? 2 : 1);
   });
 
   it("finishes the handler after the client disconnects, and replays the response on retry", async () => {

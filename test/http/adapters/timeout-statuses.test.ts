@@ -81,7 +81,13 @@ describe.each([false, true])("a 503 in Fastify (async onSend hook: %s)", (hasAsy
     ["sends it from a callback", (_, reply) => void setImmediate(() => reply.code(503).send("no"))],
     ["returns the reply", (_, reply) => nextTurn().then(() => reply.code(503).send("no"))],
     ["awaits the reply", async (_, reply) => void (await reply.code(503).send("no"))],
-    ["returns its body", async (_, reply) => reply.code(503) && "no"],
+    [
+      "returns its body",
+      async (_, reply) => {
+        reply.code(503);
+        return "no";
+      },
+    ],
     ["returns an error", async () => httpError(503)],
     ["rejects", () => Promise.reject(httpError(503))],
   ])("is replayed if the handler %s", async (_, handler) => {

@@ -7,7 +7,7 @@ import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { distantPastHour } from "../../support/timing-tolerance.ts";
 import { expressApp } from "./express-app.ts";
 import { type Fetch, fetchApp } from "./fetch-app.ts";
-import { plans, REJECTION_STATUSES } from "./random-handler-behaviors.ts";
+import { plans } from "./random-handler-behaviors.ts";
 import {
   expectSameResponse,
   INCOMPLETE_RESPONSE,
@@ -18,6 +18,8 @@ import {
   WAIT_OPTIONS,
 } from "./send-and-compare-responses.ts";
 import { ScenarioState } from "./state-shared-with-handler.ts";
+
+const REJECTION_STATUSES = [429, 503];
 
 // Runs the handlers from idempotent.test.ts as cron routes, with a separate job per scenario.
 

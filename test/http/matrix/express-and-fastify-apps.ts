@@ -94,7 +94,10 @@ function decorate(inner: Route, layer: Layer, attempt: Attempt): Route {
     const timedOut =
       layer === "throwing timeout"
         ? attempt.throwWhenTimeIsUp()
-        : attempt.timeUp.then(() => reply.code(503) && "too slow");
+        : attempt.timeUp.then(() => {
+            reply.code(503);
+            return "too slow";
+          });
     return Promise.race([inner(request, reply), timedOut]);
   };
 }
