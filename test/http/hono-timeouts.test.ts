@@ -55,14 +55,16 @@ onEveryEngine("a retry after a timeout in Hono", (fixture) => {
     expect(await retryAfterTimeout(createMiddleware())).toEqual({ summary, runs: 1 });
   });
 
-  it("gets 409 after timeoutMs, even if onError sends its own response", async () => {
+  it("gets 409 after timeoutMs, even if onError replaced the 504 with an empty 400", async () => {
     const finish = gate();
-    const app = new Hono().onError((error, c) => c.text((error as { code?: string }).code ?? "", 400));
+    const app = new Hono().onError((error, c) =>
+      error instanceof HTTPException && error.status !== 504 ? error.getResponse() : c.body(null, 400),
+    );
     app.post("/pay", guard({ timeoutMs, waitMs: 10_000 }), (c) => finish.opened.then(() => c.text("paid")));
     const send = callerOf(app.fetch);
-    expect(await send()).toBe("400 timeout");
+    expect(await send()).toBe("400 ");
     finish.open();
-    expect(await send()).toBe("400 answer-not-kept");
+    expect(await send()).toBe(NOT_KEPT);
   });
 
   it("gets 409 in-progress while the handler is still running after timeoutMs", async () => {

@@ -73,7 +73,7 @@ onEveryEngine("lockRoute after other middleware", (fixture) => {
       ["stream()", stream],
       ["streamText()", streamText],
     ])("holds the lock until the handler and its late %s finish", async (_, respond) => {
-      const [timedOut, written, finish] = [gate(), gate(), gate()];
+      const [timedOut, finish, onWritten] = [gate(), gate(), vi.fn()];
       const { send, isHeld } = createRoute(
         createMiddleware(),
         async (c) => {
@@ -81,7 +81,7 @@ onEveryEngine("lockRoute after other middleware", (fixture) => {
           return respond(c, async (body) => {
             // This exceeds the stream's buffers, so it blocks unless the body is read.
             for (let part = 0; part < 50; part++) await body.write("x".repeat(40_000));
-            written.open();
+            onWritten();
             await finish.opened;
           });
         },
@@ -90,7 +90,7 @@ onEveryEngine("lockRoute after other middleware", (fixture) => {
       expect(await send()).toMatch(/^(408|503|504) /);
       expect(await isHeld()).toBe(true);
       timedOut.open();
-      await written.opened;
+      await vi.waitFor(() => expect(onWritten).toHaveBeenCalled(), 5000);
       expect(await isHeld()).toBe(true);
       finish.open();
       expect(await isHeld()).toBe(false);
@@ -152,6 +152,7 @@ onEveryEngine("lockRoute with a slow release", (fixture) => {
   async function sendWithDelay(
     delayMs: number,
     respond: (c: Context, name: string) => Response | Promise<Response>,
+    options = {},
   ) {
     const name = fixture.name();
     let currentDelayMs = 0;
@@ -164,7 +165,7 @@ onEveryEngine("lockRoute with a slow release", (fixture) => {
     );
     app.post(
       "/pay",
-      lockRoute(name, { locks }, async (c) => {
+      lockRoute(name, { locks, ...options }, async (c) => {
         try {
           return await respond(c, name);
         } finally {
@@ -193,6 +194,13 @@ onEveryEngine("lockRoute with a slow release", (fixture) => {
       expect([summary, await isHeld()]).toEqual([expected, true]);
       await expect.poll(isHeld, { timeout: 10_000 }).toBe(false);
     });
+  });
+
+  it("returns 503 if the handler outlasted maxHoldMs", async () => {
+    const { summary } = await sendWithDelay(3000, (c) => advance(1500).then(() => c.body(null, 204)), {
+      maxHoldMs: 1000,
+    });
+    expect(summary).toBe("503 lost");
   });
 
   it("returns 503 if the lease is already known to be lost", async () => {
