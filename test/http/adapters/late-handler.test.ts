@@ -24,7 +24,8 @@ const OTHER_SCOPE = { scope: () => "everybody" };
 const WRAPPERS: [string, Options[]][] = [
   ["one wrapper", [TIMEOUT]],
   ["an inner wrapper", [OTHER_SCOPE, TIMEOUT]],
-  ["an outer wrapper", [{ ...OTHER_SCOPE, ...TIMEOUT }, {}]],
+  // The inner wrapper must claim its key within this time.
+  ["an outer wrapper", [{ ...OTHER_SCOPE, timeoutMs: 400 }, {}]],
 ];
 
 describe.each(WRAPPERS)("after the timeoutMs of %s", (_, layers) => {
