@@ -68,12 +68,16 @@ onEveryEngine("a retry after a disconnect", (fixture) => {
         },
       );
 
-      it("gets the whole body if the client had left before the handler returned, but the stream ignored that", async () => {
-        const summary = await retryAfter((_, leave) => {
+      it("gets 409 if an abort listener stopped the stream before the handler returned", async () => {
+        const summary = await retryAfter((signal, leave) => {
+          let gotEvent = false;
+          signal.addEventListener("abort", () => {
+            gotEvent = true;
+          });
           leave();
-          return streamRows(rowMs, () => false);
+          return streamRows(rowMs, (row) => row > 0 && gotEvent);
         });
-        expect(summary).toBe("200 0123 (replayed)");
+        expect(summary).toBe("409 answer-not-kept");
       });
 
       it("gets the whole body if the stream watched the signal, but the client stayed", async () => {

@@ -30,6 +30,18 @@ onEveryEngine("the idempotency key of a request to lockRoute", (fixture) => {
     return { name, network, pay, handler: lockRoute(name, { locks, waitMs }, pay) as Handler };
   }
 
+  it("stays used if one locked handler finishes before another is refused", async () => {
+    const [first, second] = [createLockedHandler(), createLockedHandler()];
+    const app = new Hono().post("/pay", guard(), async (c, next) => {
+      await first.handler(c, next);
+      return second.handler(c, next);
+    });
+    await using _holder = await fixture.client().locks.acquire(second.name);
+    const send = callerOf(app.fetch);
+    expect([await send(), await send()]).toEqual(["409 held", "409 held (replayed)"]);
+    expect(first.pay).toHaveBeenCalledOnce();
+  });
+
   describe.each<[string, (app: Hono, handler: Handler) => Route]>([
     ["after idempotency()", (app, handler) => app.post("/pay", guard(), handler).fetch],
     ["inside every()", (app, handler) => app.post("/pay", every(guard(), handler)).fetch],

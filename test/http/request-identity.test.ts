@@ -123,6 +123,7 @@ describe.each<[string, Variation]>([
 it.each<[string, Variation, string]>([
   ["two quoted keys", keyHeader('"a", "b"'), "key-malformed"],
   ["an empty key header", { ...keyHeader(""), required: false }, "key-malformed"],
+  ["a key header built from a missing value", keyHeader("undefined"), "key-malformed"],
   ["a key that may have been rounded", keyOf(2 ** 53), "key-malformed"],
   ["an empty custom key", keyOf(""), "key-missing"],
   ["an empty Authorization header", { headers: { authorization: "" } }, "caller-unknown"],

@@ -52,23 +52,10 @@ describe.each(Object.entries(SERVERS))(
     describe.each(
       ["", "/mounted"].flatMap((place) => ["timeoutMs", "timeout"].map((limit) => [place, limit])),
     )("with the path prefix %j and the time limit set by %s", (place, limit) => {
-      it.each([
-        ["json", '201 "paid"'],
-        ["redirect", "303 /paid"],
-        ["exception", "402 declined"],
-        ["error", "500 broken"],
-        ["refusal", "200 ran"],
-      ])('if the handler ends with "%s", a retry gets %s', async (ending, expected) => {
-        const { retry } = await timeOut(`${place}/key/${limit}`, ending);
-        expect(await retry()).toBe(expected);
-      });
-
-      it.each(["stream", "streamText"])(
-        "if the handler uses %s(), it finishes writing and a retry gets 409 answer-not-kept",
+      it.each(["json", "redirect", "stream"])(
+        'if the handler ends with "%s", a retry gets 409 answer-not-kept',
         async (ending) => {
-          const { retry, written, finish } = await timeOut(`${place}/key/${limit}`, ending);
-          await written;
-          finish();
+          const { retry } = await timeOut(`${place}/key/${limit}`, ending);
           expect(await retry()).toMatch(/^409 .*answer-not-kept/);
         },
       );

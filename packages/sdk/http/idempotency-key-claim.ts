@@ -30,7 +30,7 @@ export interface GrantedKeyClaim extends Claim {
   /** Set by `release()`, or when an inner wrapper takes over. */
   isReleased?: true;
   /** What an inner wrapper, such as `lockRoute`, reported about the work that it guards. */
-  innerWork?: "started" | "refused" | "interrupted";
+  innerWork?: "started" | "finished" | "refused" | "interrupted";
   /** Set once the outcome has been chosen. */
   hasEnded?: true;
 }
@@ -58,15 +58,18 @@ export function release(keyClaim: GrantedKeyClaim): void {
 /** Problems that can follow the start of the work. All others are refusals. */
 const CODES_AFTER_START: readonly RefusalCode[] = ["lost", "timeout", "answer-not-kept"];
 
-/** Tells the enclosing wrappers that an inner one has started its work, or that it has responded with a problem. */
+/** Tells the enclosing wrappers how far an inner one's work has come, or which problem it has responded with. */
 export function reportInnerWork(
   keyClaim: GrantedKeyClaim | undefined,
-  report: "started" | "refused" | RefusalCode,
+  report: "started" | "finished" | "refused" | RefusalCode,
 ): void {
   const wasInterrupted = CODES_AFTER_START.some((code) => code === report);
-  for (const activeClaim of activeKeyClaims(keyClaim))
-    if (activeClaim.innerWork !== "interrupted")
-      activeClaim.innerWork = wasInterrupted ? "interrupted" : report === "started" ? "started" : "refused";
+  for (const activeClaim of activeKeyClaims(keyClaim)) {
+    if (wasInterrupted) activeClaim.innerWork = "interrupted";
+    // Once some work may be done, a refusal no longer comes before it.
+    else if (activeClaim.innerWork !== "interrupted" && activeClaim.innerWork !== "finished")
+      activeClaim.innerWork = report === "started" || report === "finished" ? report : "refused";
+  }
 }
 
 /** A response is stored if any of the claim's wrappers would store it. */

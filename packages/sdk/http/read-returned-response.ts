@@ -1,8 +1,8 @@
 import { cloneAndRetain } from "../runs/results/clone-request-or-response.ts";
 import { wasDecodedByFetch } from "../runs/results/read-response.ts";
 import { isStreamingResponse } from "./body-streams.ts";
+import { watchForPartialBody } from "./detect-partial-body.ts";
 import { readResponse, type StorageOptions, type StoredResponse } from "./stored-response.ts";
-import type { DisconnectWatcher } from "./watch-disconnect.ts";
 
 /**
  * Reads a clone of a response, so that the client can get the original at any time.
@@ -12,7 +12,7 @@ import type { DisconnectWatcher } from "./watch-disconnect.ts";
 export async function readReturnedResponse(
   response: Response,
   options: StorageOptions,
-  disconnectWatcher: DisconnectWatcher,
+  requestSignal: AbortSignal,
 ): Promise<StoredResponse> {
   const { status } = response;
   const headers = new Headers(response.headers);
@@ -21,9 +21,10 @@ export async function readReturnedResponse(
   if (wasDecodedByFetch(response)) headers.delete("content-encoding");
   // Check before cloning, or the clone would buffer the whole stream.
   if (isStreamingResponse({ headers })) return { status, notKept: "streamed" };
+  const mayBePartial = watchForPartialBody(response, requestSignal);
   const { body } = cloneAndRetain(response);
-  const mayBePartial = disconnectWatcher.beforeBody(body);
   const storedResponse = await readResponse({ status, headers, body }, options);
-  if (mayBePartial()) throw new Error("the client disconnected while the body was being written.");
+  if (body && (await mayBePartial()))
+    throw new Error("the client disconnected while the body was being written.");
   return storedResponse;
 }

@@ -13,7 +13,7 @@ const MAX_KEY_LENGTH = 255;
 /**
  * Most clients send keys unquoted and build them from arbitrary text, such as `order #7 of ann@example.com`.
  *
- * @throws Problem 400 unless the header is a single key of 1 to 255 characters.
+ * @throws Problem 400 unless the header is a single key of 1 to 255 characters, with no missing value in it.
  */
 export function parseIdempotencyKey(header: string): string {
   const trimmedHeader = header.trim();
@@ -27,6 +27,8 @@ export function parseIdempotencyKey(header: string): string {
   if (!isQuoted && key.includes(", ")) throw malformedKeyProblem("has multiple values");
   if (key === "") throw malformedKeyProblem("is empty");
   if (key.length > MAX_KEY_LENGTH) throw malformedKeyProblem(`has ${key.length} characters`);
+  const missingValue = findMissingValue(key);
+  if (missingValue) throw malformedKeyProblem(`contains "${missingValue}", probably from a missing value`);
   return key;
 }
 

@@ -12,18 +12,17 @@ import {
 import { waitForBufferTimeout } from "../response-timeouts.ts";
 import type { TrackedHandler } from "../run-handler-or-replay.ts";
 import { withheldResponse } from "../stored-response.ts";
-import type { DisconnectWatcher } from "../watch-disconnect.ts";
 
 interface FetchHandlerCall {
   readonly result: Promise<Response>;
   readonly lostSignal: AbortSignal;
-  readonly disconnectWatcher: DisconnectWatcher;
+  readonly requestSignal: AbortSignal;
   /** Whether the returned or thrown value came from an inner wrapper. */
   isFromInnerWrapper(value: unknown): boolean;
 }
 
 export function trackHandler(
-  { result, lostSignal, disconnectWatcher, isFromInnerWrapper }: FetchHandlerCall,
+  { result, lostSignal, requestSignal, isFromInnerWrapper }: FetchHandlerCall,
   rules: ResponseStorageRules,
 ): TrackedHandler {
   const handlerResponse = result.then(responseFromReturnValue, responseFromThrownValue);
@@ -33,17 +32,14 @@ export function trackHandler(
     if (!isResponse(response)) return interruptedOutcome(rules);
     if (shouldReleaseKey(response, rules)) return undefined;
     if (await result.then(isFromInnerWrapper, isFromInnerWrapper)) return withheldResponse(response);
-    const stored = await readReturnedResponse(response, rules, disconnectWatcher);
+    const stored = await readReturnedResponse(response, rules, requestSignal);
     if (!isAbandoned || !("notKept" in stored)) return stored;
     if (response.body) await drainBody(response.body.getReader(), lostSignal);
     return interruptedOutcome(rules);
   }
 
   return {
-    verdict: handlerResponse
-      .then(chooseWhatToStore)
-      .catch(() => interruptedOutcome(rules))
-      .finally(disconnectWatcher.stop),
+    verdict: handlerResponse.then(chooseWhatToStore).catch(() => interruptedOutcome(rules)),
     responseDue: waitForBufferTimeout(handlerResponse.catch(() => {})),
     abandon() {
       isAbandoned = true;

@@ -5,9 +5,10 @@ import type { Mutexes } from "../../core/kinds/mutexes.ts";
 import type { RequestOptions } from "../../core/lease/acquire-options.ts";
 import { actualLossSignal } from "../../core/lease/actual-loss-signal.ts";
 import { withResolvers } from "../../core/promise-with-resolvers.ts";
+import { isResponse } from "../../runs/results/classify-response.ts";
 import { isStreamingResponse, readBodyUpTo } from "../body-streams.ts";
+import { watchForPartialBody } from "../detect-partial-body.ts";
 import { BUFFER_TIMEOUT_MS, waitBriefly } from "../response-timeouts.ts";
-import { watchDisconnect } from "../watch-disconnect.ts";
 
 /** The part of `Locks` that `lockRoute` uses. */
 export interface RouteLocks {
@@ -56,13 +57,12 @@ export async function respondUnderLock(
   }
 
   async function respond(lease: Lease): Promise<Response> {
-    if (!onPartialBody) return fn(lease);
-    const disconnectWatcher = watchDisconnect(options.signal);
-    void workEnded.promise.then(disconnectWatcher.stop);
     const response = await fn(lease);
     // Bun drops the Content-Type of a Blob or form unless the headers are read before the body.
-    const mayBePartial = disconnectWatcher.beforeBody(response?.headers ? response.body : null);
-    void workEnded.promise.then(() => mayBePartial() && onPartialBody());
+    if (!onPartialBody || !isResponse(response) || isStreamingResponse(response) || !response.body)
+      return response;
+    const mayBePartial = watchForPartialBody(response, options.signal);
+    void workEnded.promise.then(async () => (await mayBePartial()) && onPartialBody());
     return response;
   }
 

@@ -10,7 +10,6 @@ import {
 import { TIMEOUT_STATUSES, waitForBufferTimeout } from "../response-timeouts.ts";
 import type { TrackedHandler } from "../run-handler-or-replay.ts";
 import { withheldResponse } from "../stored-response.ts";
-import { watchDisconnect } from "../watch-disconnect.ts";
 import { dropResponse } from "./middleware-http-exception.ts";
 
 // `next()` is opaque. What's stored is the response that Hono has when `next()` resolves, so a response that lost to a
@@ -24,7 +23,7 @@ export function trackNext(
   isFromOtherRoute: () => boolean,
 ): TrackedHandler & { readonly settled: Promise<void> } {
   const storageOptions = { ...rules, inheritedHeaders: upstreamHeaders(c) };
-  const disconnectWatcher = watchDisconnect(c.req.raw.signal);
+  const { signal } = c.req.raw;
   const settled = next();
   let isAbandoned = false;
 
@@ -41,17 +40,14 @@ export function trackNext(
     if (allowsRerun(response, c.error, rules) && (!mayBeTimeout || allowsRerunIfInterrupted(rules)))
       return undefined;
     if (isFromOtherRoute()) return withheldResponse(response);
-    const storedResponse = await readReturnedResponse(response, storageOptions, disconnectWatcher);
+    const storedResponse = await readReturnedResponse(response, storageOptions, signal);
     // An upstream timeout may have fired while the body was being read.
     return isUntrustworthy(response) ? interruptedOutcome(rules) : storedResponse;
   }
 
   return {
     settled,
-    verdict: settled
-      .then(chooseWhatToStore)
-      .catch(() => interruptedOutcome(rules))
-      .finally(disconnectWatcher.stop),
+    verdict: settled.then(chooseWhatToStore).catch(() => interruptedOutcome(rules)),
     responseDue: waitForBufferTimeout(settled.catch(() => {})),
     abandon() {
       isAbandoned = true;

@@ -1,23 +1,5 @@
 // Helpers for reading a response's status. `detect-failure.ts` has the rule for `once` and jobs.
 
-/** `refused`: nothing was done. `failed`: an unknown amount of work was done. */
-export type ResponseOutcome = "done" | "refused" | "failed";
-
-/** Statuses after which a retry could succeed, for example later or with different permissions. */
-const REJECTION_STATUSES = [401, 403, 408, 409, 421, 423, 425, 429, 503];
-
-export function classifyResponse({
-  status,
-  headers,
-}: {
-  status: number;
-  headers?: Pick<Headers, "has">;
-}): ResponseOutcome {
-  if (status < 400) return "done";
-  if (REJECTION_STATUSES.includes(status) || headers?.has("retry-after")) return "refused";
-  return status < 500 ? "done" : "failed";
-}
-
 export type ShouldStoreResponse = (response: Response) => boolean;
 
 /** Whether `remember` declines to store this response, which lets the next call with the same key run. */
@@ -47,16 +29,6 @@ function warnAboutPromise(shouldStore: unknown, status: number): void {
     `holdfast: remember returned a promise, so the response with status ${status} will be stored. ` +
       "Return true or false from a non-async function.",
   );
-}
-
-/** Whether this status could come from a timeout while the handler keeps running. */
-export function mayBeTimeout(status: number): boolean {
-  return status === 408 || status >= 500;
-}
-
-/** Whether a status asks the client to retry with a different body or URL. */
-export function isCorrectableStatus(status: number): boolean {
-  return [307, 308, 400, 422].includes(status);
 }
 
 /** Also recognizes native responses when a server has replaced the global `Response` class. */
