@@ -5,9 +5,9 @@ import type { RequestHead } from "./request-head-and-body.ts";
 import { allowsRerunIfInterrupted, type ShouldStoreResponse } from "./response-storage-rules.ts";
 import { INTERRUPTED_RESPONSE, replayResponse } from "./stored-response.ts";
 
-// An app and its route can both be wrapped. If they share a `scope` function, the outer wrapper stores and replays the
-// response. Otherwise, the inner one takes over and the outer one stores nothing, because the inner scope may tell apart
-// callers that the outer scope treats as one.
+// An app and its route can both be wrapped. If they share a `scope` function and a key, the outer wrapper stores and
+// replays the response. Otherwise, the inner one takes over and the outer one stores nothing, because the inner scope or
+// key may tell apart callers that the outer one treats as the same.
 
 /**
  * Makes an inner wrapper defer to the outer wrapper. Used when both have the same scope and key.

@@ -25,14 +25,14 @@ export function interruptedOutcome(rules: Pick<ResponseStorageRules, "remember">
 /**
  * Whether `remember` frees the key, given the response and any error that caused it. Only a framework's HTTP error is
  * judged by its response. Any other error counts as a 500, because its status may come from an outgoing call that failed
- * partway through the work.
+ * partway through the work. A possible timeout says nothing about the handler, so a 500 must be allowed to rerun too.
  */
 export function allowsRerun(
   response: Pick<Response, "status" | "headers">,
-  error: unknown,
+  { error, mayBeTimeout }: { readonly error: unknown; readonly mayBeTimeout: boolean },
   rules: ResponseStorageRules,
 ): boolean {
-  if (response.status < 400) return false;
+  if (response.status < 400 || (mayBeTimeout && !allowsRerunIfInterrupted(rules))) return false;
   return error && !isHttpError(error) ? allowsRerunIfInterrupted(rules) : shouldReleaseKey(response, rules);
 }
 

@@ -10,7 +10,6 @@ import {
   endKeyClaim,
   type GrantedKeyClaim,
   release,
-  reportInnerWork,
   rulesOf,
 } from "./idempotency-key-claim.ts";
 import { embedsOtherFingerprint, findEarlierResponse, withFingerprint } from "./idempotency-key-reuse.ts";
@@ -88,14 +87,10 @@ export async function handleOnce(
     waitCancellation.stop();
     if (run.interrupted && !allowsRerunIfInterrupted(settings)) return INTERRUPTED_RESPONSE;
     // An upstream timeout already responded, so free the key for the client's retry.
-    if (handler.hasResponded?.()) {
-      reportInnerWork(claim.outer, "refused");
-      throw new NothingDone("a response was sent before the handler started.");
-    }
+    if (handler.hasResponded?.()) throw new NothingDone("a response was sent before the handler started.");
     const grantedClaim: GrantedKeyClaim = { ...claim, run, rememberFns: [settings.remember] };
     const keyedRun = { ...run, key: claim.key, scopedKey, release: () => release(grantedClaim) };
     attachKeyClaim(keyedRun, grantedClaim);
-    reportInnerWork(claim.outer, "started");
     const trackedHandler = handler.start(keyedRun, { ...settings, ...rulesOf(grantedClaim) }, grantedClaim);
     handlerStarted.resolve(trackedHandler);
     const storedResponse = endKeyClaim(grantedClaim, await trackedHandler.verdict);
@@ -115,9 +110,8 @@ export async function handleOnce(
   } catch (error) {
     if (error instanceof NothingDone) return "answered";
     const response = responseIfDisconnected(handler.request, error);
-    if (!response) throw toHttpProblem(error, "in-progress");
-    reportInnerWork(claim.outer, "refused");
-    return response;
+    if (response) return response;
+    throw toHttpProblem(error, "in-progress");
   }
   if (!("verdict" in handlerOrOutcome)) return replayResponse(handlerOrOutcome, handler.request);
   await awaitResponse(handlerOrOutcome, onceOutcome, settings.timeoutMs);

@@ -10,7 +10,6 @@ import {
   type GrantedKeyClaim,
   getKeyClaim,
   releaseKeyClaims,
-  reportInnerWork,
 } from "./idempotency-key-claim.ts";
 import { checkOptions, type IdempotentOptions } from "./idempotency-options.ts";
 import { type IdempotentRun, idempotentRun } from "./idempotent-handler-context.ts";
@@ -129,14 +128,10 @@ export function createGuard<Args extends readonly unknown[]>(
     });
     if (!keyAndCaller) return "unguarded";
     const { key, caller } = keyAndCaller;
-    if (scope !== outer?.scope || caller !== outer.caller) releaseKeyClaims(outer);
-    else if (key === outer.key) return deferToOuter(outer, settings.remember, adaptedRequest.request);
-    return runUnderKey(adaptedRequest, { key, caller, scope, outer, wrapper: guard }).catch(
-      (error: unknown) => {
-        if (error instanceof Problem) reportInnerWork(outer, error.code);
-        throw error;
-      },
-    );
+    if (key === outer?.key && scope === outer.scope && caller === outer.caller)
+      return deferToOuter(outer, settings.remember, adaptedRequest.request);
+    releaseKeyClaims(outer);
+    return runUnderKey(adaptedRequest, { key, caller, scope, outer, wrapper: guard });
   }
 
   return (adaptedRequest) =>

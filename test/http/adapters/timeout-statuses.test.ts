@@ -42,6 +42,21 @@ describe.each([408, 503, 504])("a %i in Express", (status) => {
     expect(await sendTwice(() => start(handler))).toEqual([`${status} no`, `${status} no replayed`]);
   });
 
+  it.each<[string, RequestHandler, string]>([
+    ["frees the key if the handler ends with it", refuse, ""],
+    [
+      "doesn't free the key if it comes after the handler has returned",
+      (...args) => void setTimeout(() => refuse(...args), 20),
+      " replayed",
+    ],
+  ])("with a `remember` that excludes only this status, %s", async (_, handler, suffix) => {
+    const route = idempotent(handler, optionsWith({ remember: (response) => response.status !== status }));
+    expect(await sendTwice(() => serve(express().use(route)))).toEqual([
+      `${status} no`,
+      `${status} no${suffix}`,
+    ]);
+  });
+
   it.each<[string, RequestHandler]>([
     ["sent", refuse],
     ["passed to next() as an error", (_, __, next) => next(httpError(status))],

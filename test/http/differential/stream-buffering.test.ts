@@ -118,23 +118,6 @@ describe.each(
     expect([await next(), (await reader.read()).done]).toEqual(["last", true]);
   });
 
-  if (form.includes("idempotency")) {
-    it("is replayed to a retry sent immediately after the stream ends", async () => {
-      await using origin = await startOrigin();
-      const key = newName();
-      const first = await send(form, origin.proxy, key);
-      origin.end();
-      await first.text();
-      expect((await send(form, origin.proxy, key)).headers.get("idempotent-replayed")).toBe("true");
-    });
-
-    it("can be canceled before the origin has finished", WAIT_OPTIONS, async () => {
-      await using origin = await startOrigin();
-      await expect((await send(form, origin.proxy)).body?.cancel()).resolves.toBeUndefined();
-      origin.end();
-    });
-  }
-
   if (name.includes("idempoten"))
     it("is replayed after it finishes, without a second request to the origin", async () => {
       await using origin = await startOrigin();

@@ -16,7 +16,7 @@ interface ResponseParts {
 }
 
 /** These describe the compressed body as the origin sent it. */
-export const ENCODING_HEADERS = ["content-encoding", "content-length", "transfer-encoding"];
+const ENCODING_HEADERS = ["content-encoding", "content-length", "transfer-encoding"];
 
 /**
  * Each encoding that at least one runtime decodes, and the first bytes of data in that encoding. Brotli data has no

@@ -2,7 +2,6 @@ import type { Context, Next } from "hono";
 import { readReturnedResponse } from "../read-returned-response.ts";
 import {
   allowsRerun,
-  allowsRerunIfInterrupted,
   interruptedOutcome,
   type OutcomeToStore,
   type ResponseStorageRules,
@@ -37,8 +36,7 @@ export function trackNext(
     if (isUntrustworthy(response)) return interruptedOutcome(rules);
     // A timeout sends these too, whatever the handler has done.
     const mayBeTimeout = TIMEOUT_STATUSES.includes(response.status);
-    if (allowsRerun(response, c.error, rules) && (!mayBeTimeout || allowsRerunIfInterrupted(rules)))
-      return undefined;
+    if (allowsRerun(response, { error: c.error, mayBeTimeout }, rules)) return undefined;
     if (isFromOtherRoute()) return withheldResponse(response);
     const storedResponse = await readReturnedResponse(response, storageOptions, signal);
     // An upstream timeout may have fired while the body was being read.

@@ -64,12 +64,20 @@ export function trackHandler(
       new Promise((_, reject) => forward(error || new Error("rejected"), () => reject(error))),
   );
   const handlerEnded = Promise.race([handlerCall.catch(() => {}), handlerIdle ?? new Promise(() => {})]);
+  // After this, the response comes from a callback, a router, or a timeout, and there's no way to tell which.
+  let isHandlerGone = false;
+  void handlerEnded
+    .then(() => nextTurn())
+    .then(() => {
+      isHandlerGone = true;
+    });
 
   /** Rejects if there's no trustworthy response. */
   async function chooseWhatToStore(recordedResponse: RecordedResponse | undefined): Promise<OutcomeToStore> {
     if (!recordedResponse) throw new Error("the response was interrupted.");
     if (hasTimedOut()) throw new Error("the framework sent a timeout response.");
     const { status } = recordedResponse;
+    const mayBeTimeout = isHandlerGone && TIMEOUT_STATUSES.includes(status);
     // A handler that ends with its own 503 has settled by the next turn.
     if (
       TIMEOUT_STATUSES.includes(status) &&
@@ -78,7 +86,7 @@ export function trackHandler(
       throw new Error("the response may be from a timeout.");
     const response = { status, headers: toHeaders(recordedResponse.headers), body: recordedResponse.body };
     const storedResponse = await readResponse(response, rules);
-    if (!allowsRerun(response, handlerError, rules)) return storedResponse;
+    if (!allowsRerun(response, { error: handlerError, mayBeTimeout }, rules)) return storedResponse;
     await handlerEnded;
     return undefined;
   }

@@ -73,12 +73,13 @@ test("locks:read cannot read a stored result through a superseded copy, a forgot
   await once("token", () => PRIVATE);
   await cron.run({ job: "report", occurrence: "a" }, () => PRIVATE);
   await send("wrong");
-  const { result } = (await once.peek(key)) as { result: { fingerprint: string } };
-  await send("corrected");
+  // ad821b55 moves a response to a key like this when a corrected request takes its place.
+  const copy = `${key}:${"f".repeat(64)}`;
+  const { result } = (await once.peek(key)) as { result: unknown };
+  await once(copy, () => result);
   const { token, look } = await keyWith("locks:read");
   const read = async (name: string) =>
     JSON.stringify(await look({ tasks: [{ once: name }], results: false, details: true }, {}));
-  const copy = `${key}:${result.fingerprint}`;
   expect(JSON.stringify(await once.peek(copy))).toContain(PRIVATE);
   expect(await read(copy)).not.toContain(PRIVATE);
   const lockPaths = ["locks", `locks/once:${key}`, "locks/once:token", "history", "stuck", "overview"];
