@@ -29,6 +29,25 @@ onEveryEngine("once.forget", (f) => {
       expect(await once.peek(key)).toEqual({ state: "free" });
     });
 
+    it.each([2, 3, 4, 5])("keeps a crashed key if a retry starts before request %i", async (retryAt) => {
+      const [store, key, began, retried, finish] = [createStore(), f.name(), gate(), gate(), gate()];
+      const once = createOnce({ store });
+      once(key, () => new Promise(() => began.open()), { ttlMs: 600_000 }).catch(() => {});
+      await began.opened;
+      await createLocks({ store }).forceRelease(`once:${key}`);
+      let [requestCount, retry] = [0, Promise.resolve<unknown>(undefined)];
+      const run: Store["run"] = async (...request) => {
+        if (++requestCount === retryAt) {
+          retry = once(key, () => Promise.resolve(retried.open()).then(() => finish.opened));
+          await retried.opened;
+        }
+        return store.run(...request);
+      };
+      expect(await createOnce({ store: { ...store, run } }).forget(key)).toBe(false);
+      finish.open();
+      expect(await retry).toMatchObject({ outcome: "ran", recorded: true });
+    });
+
     it("keeps a running key whose lock is in another store", async () => {
       const once = createOnce({ store: createStore(), locks: createLocks({ store: memoryStore() }) });
       const key = f.name();

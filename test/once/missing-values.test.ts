@@ -45,3 +45,10 @@ it("once.peek and once.forget accept such a key, because an earlier version may 
   const once = createOnce({ store });
   expect([await once.peek("page:null"), await once.forget("page:null")]).toEqual([{ state: "free" }, true]);
 });
+
+it.each(["report@preview/fix/null", "report@git-branch/user-is-undefined"])(
+  "cron.run accepts %s, because a platform adds the branch",
+  async (job) => {
+    expect(await createCron({ store }).run({ job, occurrence: "a" }, () => {})).toMatchObject({ outcome: "ran" });
+  },
+);

@@ -64,6 +64,14 @@ onEveryEngine("a run whose signal aborts", (f) => {
       });
     });
 
+    it("succeeds if it passes its signal to an inner call that fails after the abort", async () => {
+      const [name, { once }] = [f.name(), cronClient(f)];
+      const work: Work = async ({ signal }) => {
+        await once(f.name(), () => aborted(signal).then(() => new Error("optional")), { signal });
+      };
+      expect(await connect(name).run(work, abortSoon())).toMatchObject({ outcome: "ran", recorded: true });
+    });
+
     it("is interrupted if it reads lease.signal.aborted and returns nothing", async () => {
       const name = f.name();
       const work: Work = ({ lease }) => aborted(lease.signal).then(() => void lease.signal.aborted);

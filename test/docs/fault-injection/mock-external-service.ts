@@ -55,4 +55,7 @@ export async function work(): Promise<void> {
 }
 
 /** The user's operation as a Lambda handler. */
-export const workWithStatusCode = async () => ({ statusCode: (await callProvider()).status });
+export const workWithStatusCode = async () => ({
+  statusCode: (await callProvider()).status,
+  message: "its own field",
+});

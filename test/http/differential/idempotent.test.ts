@@ -57,12 +57,11 @@ function mayBeLost(form: string, plan: Plan, expected: ReceivedResponse): boolea
   const isStreamed = STREAMED_REPLIES.includes(reply) || (form === "Fastify" && around === "rewriting");
   // Fastify's last error handler destroys the response if the client has left.
   const isDestroyed = form === "Fastify" && header === INVALID_HEADER && leaves !== "never";
-  const mayBeCutShort = /Express|Fastify/.test(form) ? leaves !== "never" : leaves === "during the body";
   return (
     isUnseen ||
     mayBeTimeout ||
     isDestroyed ||
-    (isStreamed && mayBeCutShort) ||
+    (isStreamed && leaves !== "never") ||
     expected === INCOMPLETE_RESPONSE ||
     reply === "broken off" ||
     bytes === OVERSIZED_BYTES

@@ -19,8 +19,6 @@ import {
 } from "./send-and-compare-responses.ts";
 import { ScenarioState } from "./state-shared-with-handler.ts";
 
-const REJECTION_STATUSES = [429, 503];
-
 // Runs the handlers from idempotent.test.ts as cron routes, with a separate job per scenario.
 
 const options = { store: memoryStore(), env: { CRON_SECRET: SECRET } };
@@ -65,7 +63,7 @@ it.each([
       if (plan.reply === "piped" && !first) return;
       await send(wrapped.url, scene, SCHEDULE);
       const isThrown = plan.reply === "thrown" || plan.reply === "HTTP error";
-      const isDone = expected.status < 500 && !REJECTION_STATUSES.includes(expected.status);
+      const isDone = expected.status < 400;
       if (!(isThrown && isDone)) expect(scene.runs).toBe(isDone ? 1 : 2);
     });
     await fc.assert(property, { numRuns: 80, endOnFailure: true });
