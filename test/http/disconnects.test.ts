@@ -41,7 +41,7 @@ onEveryEngine("a retry after a disconnect", (fixture) => {
       return summary;
     }
 
-    // `lockRoute` buffers a body that ends within 50 ms.
+    // `lockRoute` buffers a body that ends within 5 ms.
     describe.each([1, 20, 100])("and a stream that takes %i ms per row", (rowMs) => {
       it("gets 409 if the stream stopped because the client had left before the handler returned", async () => {
         const summary = await retryAfter((signal, leave) => {

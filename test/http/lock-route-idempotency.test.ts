@@ -42,6 +42,25 @@ onEveryEngine("the idempotency key of a request to lockRoute", (fixture) => {
     expect(first.pay).toHaveBeenCalledOnce();
   });
 
+  it("stays in progress while the handler outlives lockRoute's timeoutMs", async () => {
+    const mayFinish = gate();
+    const { locks } = fixture.client();
+    const pay = lockRoute(fixture.name(), { locks, timeoutMs: 50 }, (c) =>
+      mayFinish.opened.then(() => c.text("paid")),
+    );
+    const send = callerOf(new Hono().post("/pay", guard(), pay).fetch);
+    expect([await send(), await send()]).toEqual(["504 timeout", "409 in-progress"]);
+    mayFinish.open();
+    await expect.poll(send, { timeout: 5000 }).toBe("409 answer-not-kept");
+  });
+
+  it("isn't needed for HEAD, whose response middleware can still edit", async () => {
+    const app = new Hono()
+      .use(cors({ origin: "https://shop.example" }))
+      .get("/pay", guard(), createLockedHandler().handler);
+    expect((await app.request("/pay", { method: "HEAD" })).status).toBe(201);
+  });
+
   describe.each<[string, (app: Hono, handler: Handler) => Route]>([
     ["after idempotency()", (app, handler) => app.post("/pay", guard(), handler).fetch],
     ["inside every()", (app, handler) => app.post("/pay", every(guard(), handler)).fetch],

@@ -49,6 +49,8 @@ it("once.peek and once.forget accept such a key, because an earlier version may 
 it.each(["report@preview/fix/null", "report@git-branch/user-is-undefined"])(
   "cron.run accepts %s, because a platform adds the branch",
   async (job) => {
-    expect(await createCron({ store }).run({ job, occurrence: "a" }, () => {})).toMatchObject({ outcome: "ran" });
+    expect(await createCron({ store }).run({ job, occurrence: "a" }, () => {})).toMatchObject({
+      outcome: "ran",
+    });
   },
 );

@@ -16,7 +16,7 @@ const { NestFactory } = await load("node_modules/@nestjs/core/index.js");
 const { BadRequestException, HttpException, ValidationPipe } = await load(
   "node_modules/@nestjs/common/index.js",
 );
-const { map } = await load("node_modules/rxjs/dist/cjs/index.js");
+const { finalize, map } = await load("node_modules/rxjs/dist/cjs/index.js");
 
 const stack = new AsyncDisposableStack();
 beforeAll(async () => {
@@ -189,4 +189,15 @@ it("the NestJS example replays an order that finished after its client disconnec
   await expect(send({ signal: client.signal })).rejects.toThrow("aborted");
   await expect.poll(send, { timeout: 10_000 }).toEqual({ status: 201, body: '{"order":7}', isReplay: true });
   expect(place).toHaveBeenCalledOnce();
+});
+
+it("the NestJS example leaves no other global interceptor open after a replay", async () => {
+  let openCount = 0;
+  function intercept(_context: unknown, next: RecipeExports) {
+    openCount++;
+    return next.handle().pipe(finalize(() => openCount--));
+  }
+  const { send } = await newOrder((app) => app.useGlobalInterceptors({ intercept }));
+  await send();
+  expect([(await send()).isReplay, openCount]).toEqual([true, 0]);
 });

@@ -45,6 +45,18 @@ describe.each([
     },
   );
 
+  it.each([
+    [200, "long JSON"],
+    [409, "a CSV stream that stopped after its header"],
+  ])("idempotent gives a retry %i after a disconnect if the response is %s", async (status, kind) => {
+    const { send, readLine } = await serve("idempotent");
+    const controller = new AbortController();
+    send({ "x-will-disconnect": "true", "x-response": kind }, controller.signal).catch(() => {});
+    await readLine();
+    controller.abort();
+    expect((await send()).status).toBe(status);
+  });
+
   it("idempotent lets its handler read the body after a disconnect, and replays the response", async () => {
     const { send, readLine } = await serve("idempotent");
     const controller = new AbortController();

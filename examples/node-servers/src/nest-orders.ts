@@ -11,9 +11,10 @@ import {
   Module,
   type NestInterceptor,
   Post,
+  SetMetadata,
   UseGuards,
-  UseInterceptors,
 } from "@nestjs/common";
+import { APP_INTERCEPTOR, Reflector } from "@nestjs/core";
 import type { Request, Response } from "express";
 import { idempotent, idempotentRun } from "holdfast/idempotency/express";
 import { tap } from "rxjs";
@@ -29,9 +30,14 @@ const claimKey = idempotent(
   { scope: (request) => request.user?.id },
 );
 
+/** Marks a controller or a route. */
+export const Idempotent = () => SetMetadata("idempotent", true);
+
 @Injectable()
 export class Idempotency implements NestInterceptor {
   async intercept(context: ExecutionContext, next: CallHandler) {
+    const targets = [context.getHandler(), context.getClass()];
+    if (!new Reflector().getAllAndOverride("idempotent", targets)) return next.handle();
     const http = context.switchToHttp();
     const request = http.getRequest<SignedInRequest>();
     await new Promise<void>((resolve, reject) =>
@@ -67,7 +73,7 @@ export class SignedIn implements CanActivate {
 
 @Controller("orders")
 @UseGuards(SignedIn)
-@UseInterceptors(Idempotency)
+@Idempotent()
 class OrdersController {
   @Inject(Orders) readonly orders!: Orders;
 
@@ -78,5 +84,8 @@ class OrdersController {
   }
 }
 
-@Module({ controllers: [OrdersController], providers: [Orders] })
+@Module({
+  controllers: [OrdersController],
+  providers: [{ provide: APP_INTERCEPTOR, useClass: Idempotency }, Orders],
+})
 export class OrdersModule {}

@@ -31,6 +31,8 @@ export interface GrantedKeyClaim extends Claim {
   isReleased?: true;
   /** What an inner wrapper, such as `lockRoute`, reported about the work that it guards. */
   innerWork?: "started" | "finished" | "refused" | "interrupted";
+  /** The handlers of inner wrappers, which can outlive a timeout's response. These never reject. */
+  readonly innerHandlers: Promise<unknown>[];
   /** Set once the outcome has been chosen. */
   hasEnded?: true;
 }
@@ -70,6 +72,15 @@ export function reportInnerWork(
     else if (activeClaim.innerWork !== "interrupted" && activeClaim.innerWork !== "finished")
       activeClaim.innerWork = report === "started" || report === "finished" ? report : "refused";
   }
+}
+
+/** Keeps the key in progress until the handler settles, so that a retry isn't told to check too early. */
+export function waitForInnerHandler(
+  keyClaim: GrantedKeyClaim | undefined,
+  handlerResult: Promise<unknown>,
+): void {
+  for (const { innerHandlers } of activeKeyClaims(keyClaim))
+    innerHandlers.push(handlerResult.catch(() => {}));
 }
 
 /** A response is stored if any of the claim's wrappers would store it. */

@@ -48,7 +48,8 @@ const responseOrigins = /* @__PURE__ */ new WeakMap<object, { wrapper: object; r
 
 /** Identifies a response by its body, because middleware that adds a header creates a new response with that body. */
 function responseIdentity(response: unknown): object {
-  return Object(isResponse(response) ? (response.body ?? response) : response);
+  // Bun drops the Content-Type of a Blob or form unless the headers are read before the body.
+  return Object(isResponse(response) && response.headers ? (response.body ?? response) : response);
 }
 
 /** @param response - What the wrapper returns or throws for a keyed request. */

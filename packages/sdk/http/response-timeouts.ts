@@ -35,7 +35,7 @@ export async function waitBriefly(promise: Promise<unknown>): Promise<void> {
 }
 
 /** If a body is still incomplete after this long, treat it as a stream, which must reach the client incrementally. */
-export const BUFFER_TIMEOUT_MS = 50;
+const BUFFER_TIMEOUT_MS = 50;
 
 /** Resolves when a started response can't be buffered any longer. */
 export async function waitForBufferTimeout(responseStarted: Promise<unknown>): Promise<void> {

@@ -88,12 +88,18 @@ export async function handleOnce(
     if (run.interrupted && !allowsRerunIfInterrupted(settings)) return INTERRUPTED_RESPONSE;
     // An upstream timeout already responded, so free the key for the client's retry.
     if (handler.hasResponded?.()) throw new NothingDone("a response was sent before the handler started.");
-    const grantedClaim: GrantedKeyClaim = { ...claim, run, rememberFns: [settings.remember] };
+    const grantedClaim: GrantedKeyClaim = {
+      ...claim,
+      run,
+      rememberFns: [settings.remember],
+      innerHandlers: [],
+    };
     const keyedRun = { ...run, key: claim.key, scopedKey, release: () => release(grantedClaim) };
     attachKeyClaim(keyedRun, grantedClaim);
     const trackedHandler = handler.start(keyedRun, { ...settings, ...rulesOf(grantedClaim) }, grantedClaim);
-    handlerStarted.resolve(trackedHandler);
-    const storedResponse = endKeyClaim(grantedClaim, await trackedHandler.verdict);
+    const verdict = trackedHandler.verdict.finally(() => Promise.all(grantedClaim.innerHandlers));
+    handlerStarted.resolve({ ...trackedHandler, verdict });
+    const storedResponse = endKeyClaim(grantedClaim, await verdict);
     if (!storedResponse) throw new NothingDone("the key was released.");
     return withFingerprint(storedResponse, fingerprints.canonical);
   }

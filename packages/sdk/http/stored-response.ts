@@ -92,7 +92,7 @@ export async function replayResponse(
       throw new Problem(
         "answer-not-kept",
         "The first request with this key was interrupted, so it may or may not have taken effect. It won't be rerun. " +
-          "Check whether it took effect, and use a new key if not.",
+          "If it timed out, it may still be running. Use a new key only once you know that it had no effect.",
       );
     // `streamed` is stored when the stream begins, so it doesn't mean the stream finished.
     if (storedResponse.notKept === "streamed")

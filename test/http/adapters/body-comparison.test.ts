@@ -66,6 +66,11 @@ describe("idempotent() in Express", () => {
       (buffer) => ({ file: { originalname: "a", size: buffer.length, buffer } }),
     ],
     ["multer's disk storage", FORM, (bytes) => ({ file: onDisk(bytes) })],
+    [
+      "express-formidable's fields",
+      FORM,
+      (bytes) => ({ fields: { to: String(bytes) }, files: { scan: onDisk(Buffer.from("same")) } }),
+    ],
     ["a list of files on disk", FORM, (bytes) => ({ files: { scans: [onDisk(bytes)] } })],
     [
       "express-fileupload's memory",

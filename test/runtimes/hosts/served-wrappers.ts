@@ -9,6 +9,14 @@ const [wrapperName = "", envJson = "{}"] = process.argv.slice(2);
 const store = memoryStore();
 const env = JSON.parse(envJson);
 
+const RESPONSES: Readonly<Record<string, () => Response>> = {
+  "long JSON": () => Response.json("x".repeat(40_000)),
+  "a CSV stream that stopped after its header": () =>
+    new Response(new Blob(["id\n"]).stream().pipeThrough(new TransformStream()), {
+      headers: { "content-type": "text/csv" },
+    }),
+};
+
 /** Prints a line for each run. */
 async function placeOrder(request: Request, serverInfo?: unknown): Promise<Response> {
   if (request.headers.has("x-will-disconnect")) {
@@ -18,7 +26,7 @@ async function placeOrder(request: Request, serverInfo?: unknown): Promise<Respo
     await new Promise((resolve) => setTimeout(resolve));
   }
   console.log(`ran with ${await request.text().catch(String)} and an ${typeof serverInfo}`);
-  return new Response("ordered");
+  return (RESPONSES[request.headers.get("x-response") ?? ""] ?? (() => new Response("ordered")))();
 }
 
 const WRAPPERS = {

@@ -8,7 +8,7 @@ import { withResolvers } from "../../core/promise-with-resolvers.ts";
 import { isResponse } from "../../runs/results/classify-response.ts";
 import { isStreamingResponse, readBodyUpTo } from "../body-streams.ts";
 import { watchForPartialBody } from "../detect-partial-body.ts";
-import { BUFFER_TIMEOUT_MS, waitBriefly } from "../response-timeouts.ts";
+import { waitBriefly } from "../response-timeouts.ts";
 
 /** The part of `Locks` that `lockRoute` uses. */
 export interface RouteLocks {
@@ -25,6 +25,8 @@ export interface RouteLock {
 
 /** Responses up to this size are buffered, so they keep their Content-Length, and a lost lock can still be a 503. */
 const MAX_BUFFERED_BYTES = 65_536;
+/** A body that's already complete is read within this time. Any other body is streamed. */
+const BODY_END_TIMEOUT_MS = 5;
 
 /**
  * Like `lockedResponse`, but a slow release delays the response only briefly, and a short body is sent whole.
@@ -68,7 +70,7 @@ export async function respondUnderLock(
 
   const response = await lockedResponse({ request } as Pick<Mutexes, "request">, name, options, respond);
   if (!response.body || isStreamingResponse(response)) return response;
-  if (!(await raceTimeout(systemClock, BUFFER_TIMEOUT_MS, workEnded.promise, undefined))) return response;
+  if (!(await raceTimeout(systemClock, BODY_END_TIMEOUT_MS, workEnded.promise, undefined))) return response;
   const body = await readBodyUpTo(response.body, MAX_BUFFERED_BYTES);
   return new Response("whole" in body ? body.whole : body.longer, response);
 }

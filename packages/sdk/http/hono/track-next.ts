@@ -26,9 +26,13 @@ export function trackNext(
   const settled = next();
   let isAbandoned = false;
 
-  /** Middleware that sees `c.error` may roll back, whatever the response says. Hono's `timeout()` throws a 504. */
+  /** Middleware that sees `c.error` may roll back, whatever the response says. Hono's `timeout()` throws a 504 or 408. */
   function isUntrustworthy({ status }: Response): boolean {
-    return isAbandoned || !c.finalized || (c.error !== undefined && (status < 400 || status === 504));
+    return (
+      isAbandoned ||
+      !c.finalized ||
+      (c.error !== undefined && (status < 400 || status === 408 || status === 504))
+    );
   }
 
   async function chooseWhatToStore(): Promise<OutcomeToStore> {

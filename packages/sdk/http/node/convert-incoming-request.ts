@@ -19,6 +19,8 @@ export interface ParsedRequest {
   readonly body?: unknown;
   /** Where signature checks keep the bytes. */
   readonly rawBody?: unknown;
+  /** Where express-formidable puts a form's text. */
+  readonly fields?: unknown;
   /** Where parsers such as multer and express-fileupload put uploads. */
   readonly file?: unknown;
   readonly files?: unknown;
@@ -52,7 +54,7 @@ const peekedBodies = /* @__PURE__ */ new WeakMap<IncomingMessage, Bytes>();
 export async function describeParsedBody(
   request: IncomingMessage,
   requestHead: RequestHead,
-  { body: parsedBody, rawBody, file, files }: ParsedRequest,
+  { body: parsedBody, rawBody, fields, file, files }: ParsedRequest,
   limits: BodyLimits,
 ): Promise<RequestBody> {
   const hasBody = declaresBody(requestHead);
@@ -70,6 +72,7 @@ export async function describeParsedBody(
     return describeBody(requestHead, bytes);
   }
   const uploads = await describeUploads(isMultipart(requestHead) ? [file, files] : []);
+  if (fields && uploads.whole.length > 0) uploads.whole.push(bodyToText(fields, true).whole);
   const hasRawBody = typeof rawBody === "string" || rawBody instanceof Uint8Array;
   // An empty object may be Express 4's placeholder, so prefer the bytes. A form's bytes change on every retry.
   const isBodyHidden =

@@ -26,7 +26,8 @@ export function bodyToText(parsedBody: unknown, isForm: boolean): Descriptions<s
     return { whole: parsedBody, partial: parsedBody };
   try {
     const partial = toJson(parsedBody);
-    const collections = findCollections(parsedBody);
+    // JSON shows every object with hidden contents as `{}`.
+    const collections = partial.includes("{}") ? findCollections(parsedBody) : [];
     return { whole: collections.length > 0 ? toJson([partial, collections]) : partial, partial };
   } catch (error) {
     // `JSON.parse` accepts any depth, but `JSON.stringify` overflows the stack.

@@ -50,6 +50,7 @@ export function startRecording(response: ServerResponse, outputMethods: OutputMe
   let isClosed = Boolean(response.closed ?? Object(response).stream?.destroyed);
   /** How much of the Content-Length is left to write. */
   let remainingBytes = Number.NaN;
+  let hasContentType = false;
   let hasResponseStarted = false;
   let hasResponseEnded = false;
   let isEndAllowed = false;
@@ -66,6 +67,7 @@ export function startRecording(response: ServerResponse, outputMethods: OutputMe
     if (responseHead) {
       responseStarted.resolve({ ...responseHead, body });
       remainingBytes = contentLengthOf(responseHead);
+      hasContentType = responseHead.headers.some(([name]) => String(name).toLowerCase() === "content-type");
     }
     hasResponseStarted = true;
     if (!bodyController || !(typeof chunk === "string" || chunk instanceof Uint8Array)) return;
@@ -126,6 +128,9 @@ export function startRecording(response: ServerResponse, outputMethods: OutputMe
       hasResponseEnded = isEndAllowed;
       const result = isEndAllowed ? outputMethods.end(...args) : deferEnd(args);
       recordWrite(responseHead, args);
+      // A loop that found its client gone has written nothing, although it announced a body.
+      if (hasContentType && remainingBytes !== 0 && (!args[0] || typeof args[0] === "function"))
+        markStreaming();
       bodyController?.close();
       bodyController = undefined;
       return result;
