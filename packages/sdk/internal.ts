@@ -58,6 +58,7 @@ export { findNewFailures, jobExists, mayHaveMissedFailures } from "./cron/comman
 export { createJobOverview } from "./cron/commands/list-and-read-jobs.ts";
 export type { DeliveryOrigin } from "./cron/job/delivery-origin.ts";
 export { handleDelivery } from "./cron/job/handle-delivery.ts";
+export { type RunSource, readSource } from "./cron/job/run-source.ts";
 export { manualOccurrence } from "./cron/schedule/occurrence.ts";
 export { allowedDelayMs } from "./cron/status/lateness-rules.ts";
 export { possibleOnceKeys } from "./http/derive-once-key.ts";

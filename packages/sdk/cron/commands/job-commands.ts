@@ -3,7 +3,6 @@ import { checkNamespace } from "../../core/lock-names-and-keys.ts";
 import { isCronStore } from "../../runs/commands/cron-store.ts";
 import {
   type DecodedJob,
-  decodeBegin,
   decodeFinish,
   decodeRemoveJob,
   decodeReopen,
@@ -15,6 +14,7 @@ import { sendScript } from "../../runs/commands/send-script.ts";
 import type { CronCommands, JobHistory, Reopened, Task } from "../../runs/commands/task-commands.ts";
 import type { InspectsLocks } from "../../runs/commands/task-reader.ts";
 import { listingRetentionMs } from "../schedule/retention-periods.ts";
+import { decodeJobBegin } from "./decode-begin-reply.ts";
 import { createJobList, jobExists } from "./job-list.ts";
 import { createJobReader, type JobReader } from "./job-reader.ts";
 import { readJobs } from "./list-and-read-jobs.ts";
@@ -42,7 +42,7 @@ export function jobCommands(store: Store, namespace: string, locks?: InspectsLoc
     async begin(request, options) {
       const keys = taskKeys(namespace, request.task);
       const reply = await sendScript(store, beginScript, keys, beginScriptArgs(request), options);
-      const beginReply = decodeBegin(reply);
+      const beginReply = decodeJobBegin(reply);
       if (isJobUnlisted(reply)) await jobList.recordStart(request, options);
       return beginReply;
     },

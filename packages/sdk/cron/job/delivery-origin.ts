@@ -1,7 +1,11 @@
+import type { RunSource } from "./run-source.ts";
+
 /** Delivery details from a platform handler or the CLI, beyond the `cron.run` options. */
 export interface DeliveryOrigin {
   /** Distinguishes triggers that fire simultaneously with the same expression, such as two paths of one route. */
   readonly trigger?: string;
+  /** Takes precedence over a source in the options. */
+  readonly source?: RunSource | undefined;
   /** Set if `timeZone` came from the machine rather than the user. */
   readonly isZoneAssumed?: boolean;
   /** Set if this delivery is known to come from the scheduler and may be arbitrarily late. */

@@ -14,6 +14,7 @@ import { executeOccurrence } from "./execute-occurrence.ts";
 import type { JobContext } from "./lock-and-start-separately.ts";
 import { type ParsedRunOptions, parseRunOptions, replanCollidingRun } from "./parse-run-options.ts";
 import type { CronRunOptions } from "./run-options.ts";
+import { rejectOtherSource } from "./run-source.ts";
 import { findUnnormalizedResult } from "./unnormalized-result.ts";
 
 /** The argument passed to a job's function. */
@@ -56,6 +57,7 @@ export async function handleDelivery<T>(
     runResult = await executeParsedRun();
   }
   const { task } = parsedRun;
+  rejectOtherSource(context, task, parsedRun.origin.source, runResult);
   const outcome = { ...task, ...toDeliveryOutcome(runResult, parsedRun, nowEpochMs) };
   if (outcome.outcome === "skipped") context.emit({ type: "run-skipped", task, why: outcome.why });
   if (runResult.state === "exhausted") context.emit({ type: "run-skipped", task, why: "exhausted" });

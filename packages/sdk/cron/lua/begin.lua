@@ -5,14 +5,15 @@
 -- ARGV  see `Begin.decode_args` in lib/begin-attempt.lua, which contains the implementation
 -- reply {"began", now, attempt, previous scheduled time or "", 1 if the job must be added to the job list,
 --       1 if an earlier attempt was interrupted}
---       | {"succeeded", now, attempt, end time, 1 if the result is stored, result, result types}
---       | {"running", now, latest end time}
+--       | {"succeeded", now, attempt, end time, 1 if the result is stored, result, result types, details}
+--       | {"running", now, latest end time, details if the call ends here}
 --       | {"soon", now, earliest start time}
 --       | {"exhausted", now, attempts, error}
 --       | {"busy", now, when to redeliver, or "" if the call waits for the lock}
 --       | {"stale", now}: a later attempt has started
 --       | {"mismatch", now}: the task has a different fingerprint
 --       | {"newer", now}: a record uses a newer format
+--       `details` are those of the run that succeeded or is running (lib/run-history.lua), or "".
 --
 -- Atomic so that only one of two concurrent calls starts an attempt. A call that ends here is also added to
 -- the job's history atomically.

@@ -90,18 +90,21 @@ function Runs.trim(job)
   if excess > 0 then drop_oldest_runs(job, excess) end
 end
 
-function Runs.find_outdated(job, id, state)
+function Runs.find(job, id)
   if not job then return nil end
-  local run = decode_run(redis.call('HGET', job.runs_key, id))
-  if run and run.state ~= state then return run end
-  return nil
+  return decode_run(redis.call('HGET', job.runs_key, id))
+end
+
+-- Whether the run has the same occurrence as `details`.
+function Runs.is_for(run, details)
+  return occurrence_in(run.details) == occurrence_in(details)
 end
 
 -- `outcome` has `state`, `ended_at`, and optionally either new `details` or an `error` to add to the
 -- existing details.
 function Runs.record_end(job, id, outcome)
-  local run = Runs.find_outdated(job, id, outcome.state)
-  if not run then return end
+  local run = Runs.find(job, id)
+  if not run or run.state == outcome.state then return end
   run.state = outcome.state
   run.ended_at = outcome.ended_at
   if outcome.details then

@@ -32,21 +32,40 @@ local function next_turn(call, free_at)
   return free_at + others * call.args.lock_at_most_ms
 end
 
+-- The client compares the run's source, which is in its details, with its own (job/run-source.ts). Occurrences
+-- that may overlap have separate locks, so another occurrence's run can have the same ID.
+local function details_of(call, run)
+  if run and Runs.is_for(run, call.args.details) then return run.details end
+  return ''
+end
+
 function Reject.as_succeeded(call)
   local task, job = call.task, call.job
+  local run = Runs.find(job, Runs.id(task))
   -- The script that recorded the success may have been interrupted before updating the job.
-  if Runs.find_outdated(job, Runs.id(task), 'succeeded') then
+  if run and run.state ~= 'succeeded' then
     Job.record_success(job, task, task.ended_at, call.args.keep_ms)
     Runs.record_end(job, Runs.id(task), { state = 'succeeded', ended_at = task.ended_at })
   end
   record_skip(call, 'succeeded')
-  local types = task.result_types or ''
-  return { 'succeeded', Clock.now(), task.attempts, task.ended_at, task.result_stored, task.result, types }
+  return {
+    'succeeded',
+    Clock.now(),
+    task.attempts,
+    task.ended_at,
+    task.result_stored,
+    task.result,
+    task.result_types or '',
+    details_of(call, run),
+  }
 end
 
 function Reject.as_running(call, deadline)
-  if call.args.final_if_running then record_skip(call, 'running') end
-  return { 'running', Clock.now(), deadline }
+  if not call.args.final_if_running then return { 'running', Clock.now(), deadline, '' } end
+  -- The lock's holder may not have started its attempt yet.
+  local run = call.task.state == 'running' and Runs.find(call.job, Runs.id(call.task))
+  record_skip(call, 'running')
+  return { 'running', Clock.now(), deadline, details_of(call, run) }
 end
 
 function Reject.as_busy(call)

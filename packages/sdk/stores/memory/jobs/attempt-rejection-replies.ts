@@ -1,9 +1,10 @@
+import type { Json } from "../../../core/index.ts";
 import type { StoreBeginRequest } from "../../../runs/commands/cron-store.ts";
 import type { BeginReply, SkipReason } from "../../../runs/commands/task-commands.ts";
 import type { CommandContext } from "../database/database.ts";
 import type { Job, OccurrenceReservation } from "./job-state.ts";
-import { addRun, countRejectedOccurrences } from "./run-history.ts";
-import type { TaskState } from "./task-state.ts";
+import { addRun, copyJson, countRejectedOccurrences, findRun } from "./run-history.ts";
+import { runId, type TaskState } from "./task-state.ts";
 
 // Replies from `begin` that don't start an attempt. If the client will give up after the reply, the skip is recorded in
 // the job's history.
@@ -19,6 +20,7 @@ export interface Delivery {
 export function rejectAsSucceeded(delivery: Delivery): BeginReply {
   const { attempts: attempt, endedAt, result, resultTypes, remembered } = delivery.task;
   const { now } = delivery.step;
+  const runMetadata = readRunMetadata(delivery);
   recordSkip(delivery, "succeeded");
   return {
     state: "succeeded",
@@ -28,12 +30,23 @@ export function rejectAsSucceeded(delivery: Delivery): BeginReply {
     result,
     remembered,
     ...(resultTypes && { resultTypes }),
+    ...runMetadata,
   };
 }
 
 export function rejectAsRunning(delivery: Delivery, endsAt: number): BeginReply {
-  if (delivery.ask.ends.running) recordSkip(delivery, "running");
-  return { state: "running", now: delivery.step.now, endsAt };
+  const reply = { state: "running", now: delivery.step.now, endsAt } as const;
+  if (!delivery.ask.ends.running) return reply;
+  // The lock's holder may not have started its attempt yet.
+  const runMetadata = delivery.task.state === "running" && readRunMetadata(delivery);
+  recordSkip(delivery, "running");
+  return { ...reply, ...runMetadata };
+}
+
+/** The client compares the run's source, which is in its metadata, with its own. */
+function readRunMetadata({ step: context, task }: Delivery): { readonly metadata?: Json } {
+  const metadata = findRun(context, task.id, runId(task.latest))?.metadata ?? null;
+  return metadata === null ? {} : { metadata: copyJson(metadata) };
 }
 
 export function rejectAsOutOfAttempts(delivery: Delivery): BeginReply {
