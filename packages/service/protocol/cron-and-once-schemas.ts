@@ -62,6 +62,10 @@ const resultTypes = z
   .optional()
   .describe("Type information the client needs to restore values that JSON can't represent.");
 
+const runMetadata = metadata
+  .optional()
+  .describe("The metadata of the job's run, if it's still in the history.");
+
 export const beginResponse = z
   .union([
     z.object({
@@ -79,8 +83,14 @@ export const beginResponse = z
       result,
       resultTypes,
       remembered: z.boolean(),
+      metadata: runMetadata,
     }),
-    z.object({ state: z.literal("running"), ...serverTimeField, endsAt: timestampSchema }),
+    z.object({
+      state: z.literal("running"),
+      ...serverTimeField,
+      endsAt: timestampSchema,
+      metadata: runMetadata,
+    }),
     z.object({ state: z.literal("too-soon"), ...serverTimeField, retryAfterMs: durationMsSchema }),
     z.object({
       state: z.literal("exhausted"),

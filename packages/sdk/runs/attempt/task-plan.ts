@@ -1,4 +1,4 @@
-import type { Lease } from "../../core/index.ts";
+import type { Json, Lease } from "../../core/index.ts";
 import type { BeginAsk, BeginReply } from "../commands/task-commands.ts";
 import type { ShouldStoreResponse } from "../results/classify-response.ts";
 import type { StoredResult } from "../results/serialize-result.ts";
@@ -101,4 +101,6 @@ export type TaskRunResult<T> =
       readonly retryAfterMs?: number | undefined;
       /** The occurrence that holds the lock, if its run is overdue. */
       readonly overdueOccurrence?: string | undefined;
+      /** The metadata of this occurrence's running attempt. */
+      readonly metadata?: Json | undefined;
     };
