@@ -60,6 +60,7 @@ export type { DeliveryOrigin } from "./cron/job/delivery-origin.ts";
 export { handleDelivery } from "./cron/job/handle-delivery.ts";
 export { type RunSource, readSource } from "./cron/job/run-source.ts";
 export { manualOccurrence } from "./cron/schedule/occurrence.ts";
+export { parseSchedule } from "./cron/schedule/parse-schedule.ts";
 export { allowedDelayMs } from "./cron/status/lateness-rules.ts";
 export { possibleOnceKeys } from "./http/derive-once-key.ts";
 export { type ExplainedKey, explainKey, type ReadableResult } from "./http/explain-idempotency-key.ts";
