@@ -94,7 +94,11 @@ describe("the default time limit", () => {
     const options = { store: () => memoryStore(), env: { CRON_SECRET: "0123456789abcdef" }, ttlMs };
     const headers = { authorization: `Bearer ${options.env.CRON_SECRET}` };
     const request = new Request("http://app/", { method: "POST", headers });
-    expect(await hoursHeld((work) => withQStash("mail", ({ run }) => work(run), options)(request))).toBe(24);
+    expect(
+      await hoursHeld((work) =>
+        withQStash("mail", ({ run }) => work(run), { ...options, overlap: "queue" })(request),
+      ),
+    ).toBe(24);
   });
 
   it.each([

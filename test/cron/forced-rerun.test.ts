@@ -1,4 +1,4 @@
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { finishAndReleaseJobScript } from "../../packages/sdk/cron/commands/scripts.generated.ts";
 import { reopenTask } from "../../packages/sdk/cron/index.ts";
@@ -25,6 +25,40 @@ onEveryEngine("rerunning a cron occurrence", (f) => {
     const { cron } = cronClient(f);
     await cron.run(options, throwing("down"));
     expect(await cron.run({ ...options, force: true }, () => 1)).toMatchObject({ outcome: "ran" });
+  });
+
+  const NIGHTLY = { schedule: "0 2 * * *", timeZone: "Europe/Berlin" };
+  const [RAN_AT, MISSED_AT] = ["2026-01-02T01:00:00Z", "2026-01-01T01:00:00Z"];
+
+  it.each([
+    ["the time when a run started", { occurrence: "2026-01-02T01:01:35Z" }],
+    ["that time and the schedule", { occurrence: "2026-01-02T01:01:35Z", ...NIGHTLY }],
+    ["a few seconds past a scheduled time", { occurrence: "2026-01-02T01:00:05Z" }],
+    ["a time that's only scheduled in UTC", { occurrence: "2026-01-02T02:00:00Z", schedule: "0 2 * * *" }],
+    ["an unknown ID", { occurrence: "b" }],
+    ["an interval job's new tick", { lockAtLeastForMs: 1 }],
+  ])("force rejects %s, but takes the recorded occurrence", async (_, options) => {
+    const job = f.name();
+    const { cron } = cronClient(f);
+    await cron.run({ job, ...NIGHTLY, occurrence: RAN_AT }, () => 1);
+    const work = vi.fn();
+    await expect(cron.run({ job, ...options, force: true }, work)).rejects.toMatchObject({
+      code: "invalid-argument",
+      message: expect.stringContaining("force"),
+    });
+    expect(work).not.toHaveBeenCalled();
+    const rerun = await cron.run({ job, ...options, occurrence: RAN_AT, force: true }, work);
+    expect(rerun).toMatchObject({ outcome: "ran" });
+  });
+
+  it.each([
+    ["the call's", { occurrence: MISSED_AT, ...NIGHTLY }],
+    ["the job's recorded", { occurrence: MISSED_AT }],
+  ])("force runs a time that never started if it's on %s schedule", async (_, options) => {
+    const job = f.name();
+    const { cron } = cronClient(f);
+    await cron.run({ job, ...NIGHTLY, occurrence: RAN_AT }, () => 1);
+    expect(await cron.run({ job, ...options, force: true }, () => 2)).toMatchObject({ outcome: "ran" });
   });
 
   it("a forced run without a schedule doesn't shorten the TTL of the occurrence's record", async () => {

@@ -47,7 +47,10 @@ onEveryEngine("cron history", (f) => {
     await cron.run({ job: `${prefix}fine`, ...daily }, () => 1);
     await cron.run({ job: `${prefix}plain`, occurrence: "x" }, () => 1);
     const earlierMonth = new Date(before - 100 * DAY_MS).getUTCMonth() + 1;
-    const late = cron.run({ job: `${prefix}late`, schedule: `0 0 2 ${earlierMonth} *` }, throwing("down"));
+    const late = cron.run(
+      { job: `${prefix}late`, schedule: `0 0 2 ${earlierMonth} *`, timeZone: "UTC" },
+      throwing("down"),
+    );
     await expect(late).rejects.toThrow();
     const { jobs } = await allJobs(cron, prefix);
     expect(jobs).toMatchObject([
@@ -161,7 +164,7 @@ onEveryEngine("retention of a job's records", (f) => {
     const schedule = `0 ${distantPastHour()} ${dates}`;
     const job = f.name();
     const { cron } = cronClient(f);
-    const { occurrence } = await cron.run({ job, schedule }, () => 1);
+    const { occurrence } = await cron.run({ job, schedule, timeZone: "UTC" }, () => 1);
     for (const key of [`at:${occurrence}`, "job", "order", "runs"]) {
       const ms = Number(await f.gateway.command("PTTL", `holdfast:{cron:${job}}:${key}`));
       expect(ms / DAY_MS, key).toBeGreaterThan(days - 0.01);

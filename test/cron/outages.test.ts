@@ -11,7 +11,7 @@ type Call = (store: Store, name: string, fn: () => string) => Promise<unknown>;
 const CALLS: Record<string, Call> = {
   "a job that does not wait": (store, job, fn) => createCron({ store }).run({ job, occurrence: "first" }, fn),
   "a forced job": (store, job, fn) =>
-    createCron({ store }).run({ job, occurrence: "first", force: true }, fn),
+    createCron({ store }).run({ job, schedule: "0 0 * * *", timeZone: "UTC", force: true }, fn),
   "a job that queues": (store, job, fn) =>
     createCron({ store }).run({ job, occurrence: "first", overlap: "queue" }, fn),
   "once with separate requests": (store, key, fn) =>

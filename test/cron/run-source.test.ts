@@ -1,4 +1,4 @@
-import { expect, it, vi } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import type { Json } from "../../packages/sdk/core/index.ts";
 import { RUN_SOURCE, type RunSource } from "../../packages/sdk/cron/job/run-source.ts";
 import { onEveryEngine } from "../support/fixture.ts";
@@ -66,6 +66,15 @@ onEveryEngine("a delivery's source", (f) => {
   it("is skipped if the sources share an explicit namespace", async () => {
     const task = newTask();
     const { cron } = cronClient(f, { namespace: "shared" });
+    await cron.run({ ...task, ...from("staging") }, () => 1);
+    expect(await cron.run({ ...task, ...from("shop") }, () => 2)).toMatchObject(DUPLICATE);
+  });
+
+  it("is skipped if HOLDFAST_NAMESPACE names the default namespace", async () => {
+    vi.stubEnv("HOLDFAST_NAMESPACE", "holdfast");
+    onTestFinished(() => void vi.unstubAllEnvs());
+    const task = newTask();
+    const { cron } = cronClient(f);
     await cron.run({ ...task, ...from("staging") }, () => 1);
     expect(await cron.run({ ...task, ...from("shop") }, () => 2)).toMatchObject(DUPLICATE);
   });

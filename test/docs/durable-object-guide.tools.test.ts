@@ -139,7 +139,7 @@ describe("the Durable Object guide", { timeout: 120_000 }, () => {
       // A Cron Trigger would need minutes to miss a time.
       if (request.url.endsWith("/every-second")) {
         const cron = createCron({ store: durableObjectStore(env.HOLDFAST) });
-        return Response.json(await cron.run({ job: "report", schedule: "* * * * * *", missedAfterMs: 1000 }, () => {}));
+        return Response.json(await cron.run({ job: "report", schedule: "* * * * * *", timeZone: "UTC", missedAfterMs: 1000 }, () => {}));
       }`;
     const report = `
       let mail = "down";

@@ -8,8 +8,8 @@ const cron = createCron({ host: hostname() });
 const everySecond = "* * * * * *";
 
 // Croner doesn't pass the scheduled time, so Holdfast derives it from the schedule.
-new Cron(everySecond, { catch: (error) => console.error(error) }, async () => {
-  await cron.run({ job: "report", schedule: everySecond }, report);
+new Cron(everySecond, { timezone: "UTC", catch: (error) => console.error(error) }, async () => {
+  await cron.run({ job: "report", schedule: everySecond, timeZone: "UTC" }, report);
 });
 
 /** `signal` aborts if the lock is lost or the run takes too long, because another run may then start. */

@@ -34,3 +34,23 @@ it.each([
     expect(work).toHaveBeenCalledOnce();
   },
 );
+
+it.each([
+  // Nest's `EVERY_HOUR`.
+  [2, "0 0-23/1 * * *"],
+  [2, "0 0 0-23/1 * * *"],
+  [2, "0 * * * *"],
+  [1, "0 0-22/1 * * *"],
+  [1, "cron(0 0-23/1 * * ? *)"],
+])(
+  "cron.run runs %i times at 1:00 when the clocks go back, if the schedule is %s",
+  async (runs, schedule) => {
+    vi.setSystemTime(new Date("2026-11-01T01:00:01-04:00"));
+    const cron = createCron({ store: memoryStore() });
+    const work = vi.fn();
+    await cron.run({ job: "report", schedule, timeZone: NEW_YORK }, work);
+    await vi.advanceTimersByTimeAsync(3_600_000);
+    await cron.run({ job: "report", schedule, timeZone: NEW_YORK }, work);
+    expect(work).toHaveBeenCalledTimes(runs);
+  },
+);

@@ -26,7 +26,14 @@ onEveryEngine("cron.status, cron.missed, and onMissed", (f) => {
     async (deliveries) => {
       const { cron } = cronClient(f);
       const onMissed = vi.fn();
-      const options = { job: f.name(), schedule, onMissed, lockAtMostForMs: 2 * HOUR_MS, ttlMs: HOUR_MS };
+      const options = {
+        job: f.name(),
+        schedule,
+        timeZone: "UTC",
+        onMissed,
+        lockAtMostForMs: 2 * HOUR_MS,
+        ttlMs: HOUR_MS,
+      };
       const first = await goToNextHour();
       const skipped = new Date(first + HOUR_MS);
       const long = await startRun(cron, options);
@@ -55,6 +62,7 @@ onEveryEngine("cron.status, cron.missed, and onMissed", (f) => {
       const options = {
         job: f.name(),
         schedule,
+        timeZone: "UTC",
         onMissed,
         lockAtMostForMs: MINUTE_MS,
         throwOnFailure: false,

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import { systemClock } from "../../../packages/sdk/core/index.ts";
 import type { Missed } from "../../../packages/sdk/cron/index.ts";
 import { answerFor } from "../../../packages/sdk/cron/platforms/index.ts";
@@ -25,10 +25,6 @@ type Firing = typeof firing extends fc.Arbitrary<infer T> ? T : never;
 const MAX_GAP_MS = 58 * DAY_MS;
 
 onEveryEngine("cron schedules over simulated time", (f) => {
-  // Calls without a time zone log a warning when fired in another zone.
-  beforeEach(() => void vi.spyOn(console, "warn").mockImplementation(() => {}));
-  afterEach(() => void vi.restoreAllMocks());
-
   /** Creates a job and tracks its expected state. */
   function watch(schedule: KnownSchedule, scheduler: Scheduler, keep: { keepForMs?: number }) {
     const job = f.name();
@@ -120,22 +116,33 @@ onEveryEngine("cron schedules over simulated time", (f) => {
     },
   );
 
-  it("every occurrence runs exactly once if the scheduler uses a different time zone and delivers twice", async () => {
-    const quarterHours = fc.integer({ min: -48, max: 56 });
+  it("every occurrence runs exactly once in any time zone if the scheduler delivers twice", async () => {
+    // These zones have no daylight saving time. Offsets are in quarters of an hour.
+    const zones = fc.constantFrom<readonly [string, number]>(
+      ["Etc/GMT+12", -48],
+      ["Pacific/Marquesas", -38],
+      ["UTC", 0],
+      ["Asia/Kathmandu", 23],
+      ["Pacific/Kiritimati", 56],
+    );
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom(...SCHEDULES), quarterHours, async ({ expression, isDue }, offset) => {
-        const { cron } = cronClient(f);
-        const options = { job: f.name(), schedule: expression };
-        for (let i = 0; i < 9; i++) {
-          const offsetMs = offset * 15 * MINUTE_MS;
-          await sleepUntil(nextMinute(Date.now() + offsetMs, isDue) - offsetMs + 1000);
-          const outcomes = [await cron.run(options, () => {}), await cron.run(options, () => {})];
-          expect(outcomes.map((one) => [one.outcome, answerFor(one).status])).toEqual([
-            ["ran", 200],
-            ["skipped", 200],
-          ]);
-        }
-      }),
+      fc.asyncProperty(
+        fc.constantFrom(...SCHEDULES),
+        zones,
+        async ({ expression, isDue }, [timeZone, offset]) => {
+          const { cron } = cronClient(f);
+          const options = { job: f.name(), schedule: expression, timeZone };
+          for (let i = 0; i < 9; i++) {
+            const offsetMs = offset * 15 * MINUTE_MS;
+            await sleepUntil(nextMinute(Date.now() + offsetMs, isDue) - offsetMs + 1000);
+            const outcomes = [await cron.run(options, () => {}), await cron.run(options, () => {})];
+            expect(outcomes.map((one) => [one.outcome, answerFor(one).status])).toEqual([
+              ["ran", 200],
+              ["skipped", 200],
+            ]);
+          }
+        },
+      ),
       { numRuns: 25 },
     );
   });
@@ -143,7 +150,7 @@ onEveryEngine("cron schedules over simulated time", (f) => {
   it.each([1, 5, 10])(
     "every occurrence of a %i-second schedule runs across a minute boundary",
     async (seconds) => {
-      const options = { job: f.name(), schedule: `*/${seconds} * * * * *` };
+      const options = { job: f.name(), schedule: `*/${seconds} * * * * *`, timeZone: "UTC" };
       const minute = (Math.ceil(Date.now() / MINUTE_MS) + 1) * MINUTE_MS;
       for (let step = -6; step <= 1; step++) {
         const time = minute + step * seconds * 1000;
@@ -154,27 +161,11 @@ onEveryEngine("cron schedules over simulated time", (f) => {
     },
   );
 
-  it("every occurrence of a schedule with seconds runs once if the scheduler uses a different time zone", async () => {
-    const options = { job: f.name(), schedule: "*/10 * 9 * * *" };
-    const from = Math.ceil(Date.now() / DAY_MS) * DAY_MS + 10 * HOUR_MS + 5 * MINUTE_MS;
-    for (let time = from; time <= from + MINUTE_MS; time += 10_000) {
-      expect(await deliverAt(time + 30)).toMatchObject({
-        outcome: "ran",
-        occurrence: new Date(time).toISOString(),
-      });
-      expect(await deliverAt(time + 900)).toMatchObject({ outcome: "skipped", why: "succeeded" });
-    }
-
-    function deliverAt(wallMs: number) {
-      return cronClient(f, { clock: { ...systemClock, wall: () => wallMs } }).cron.run(options, () => {});
-    }
-  });
-
   it.each([
     { schedule: "0,5 * * * * *", seconds: [0, 5, 60, 65] },
     { schedule: "0-3 * * * * *", seconds: [0, 1, 2, 3, 60] },
     { schedule: "0,58 * * * * *", seconds: [0, 58, 60] },
-    { schedule: "0,5 * 3 * * *", seconds: [0, 5, 60, 65] },
+    { schedule: "0,5 * 3 * * *", timeZone: "Europe/Moscow", seconds: [0, 5, 60, 65] },
     { schedule: "*/10 * * * * *", skewMs: 0, seconds: [9, 11] },
     { schedule: "* * * * *", skewMs: 0, seconds: [57, 62] },
   ])("a trigger for $schedule is never mistaken for the next occurrence", async ({ seconds, ...options }) => {
@@ -184,7 +175,7 @@ onEveryEngine("cron schedules over simulated time", (f) => {
       const { cron } = cronClient(f, {
         clock: { ...systemClock, wall: () => midnight + second * 1000 + 30 },
       });
-      const { outcome, occurrence } = await cron.run({ job, ...options }, () => {});
+      const { outcome, occurrence } = await cron.run({ job, timeZone: "UTC", ...options }, () => {});
       expect(outcome).toBe("ran");
       expect(Date.parse(occurrence)).toBeLessThanOrEqual(midnight + second * 1000);
     }
@@ -229,7 +220,7 @@ onEveryEngine("cron schedules over simulated time", (f) => {
   it("missed runs are still detected after one run from a machine whose clock is a year ahead", async () => {
     const start = Math.ceil(Date.now() / DAY_MS) * DAY_MS;
     const reported = Promise.withResolvers<readonly Missed[]>();
-    const options = { job: f.name(), schedule: "0 0 * * *", onMissed: reported.resolve };
+    const options = { job: f.name(), schedule: "0 0 * * *", timeZone: "UTC", onMissed: reported.resolve };
     const { cron } = cronClient(f);
     await sleepUntil(start);
     const ahead = cronClient(f, { clock: { ...systemClock, wall: () => Date.now() + 365 * DAY_MS } });
@@ -246,7 +237,8 @@ onEveryEngine("cron schedules over simulated time", (f) => {
     const { cron } = cronClient(f);
     const start = Math.ceil(Date.now() / DAY_MS) * DAY_MS;
     const reported = Promise.withResolvers<readonly Missed[]>();
-    const run = () => cron.run({ job, schedule: "0 0 * * 0-6", onMissed: reported.resolve }, () => {});
+    const run = () =>
+      cron.run({ job, schedule: "0 0 * * 0-6", timeZone: "UTC", onMissed: reported.resolve }, () => {});
     await sleepUntil(start);
     await run();
     const states = new Set<unknown>();

@@ -35,8 +35,14 @@ const delivery = fc.record({
   second: fc.constantFrom(...SECONDS),
   minute: fc.constantFrom(...MINUTES),
   hour: fc.constantFrom(...HOURS),
-  /** How much later than UTC the scheduler fires. The call doesn't specify a time zone. */
-  offsetMinutes: fc.constantFrom(0, 0, 60, -60, 300, -330, -345),
+  /** The scheduler's time zone, and how many minutes later than UTC it fires. */
+  zone: fc.constantFrom<readonly [string, number]>(
+    ["UTC", 0],
+    ["Europe/Berlin", -60],
+    ["America/New_York", 300],
+    ["Asia/Kolkata", -330],
+    ["Asia/Kathmandu", -345],
+  ),
   /** Test the runs around this hour, where schedules start and end. */
   aroundHour: fc.constantFrom(0, 8, 9, 10, 12, 17, 18, 19),
   /** Two machines' delays, as percentages of the maximum. */
@@ -48,37 +54,41 @@ const delivery = fc.record({
 
 it("each trigger gets a unique occurrence ID that two machines agree on, in any scheduler time zone", () => {
   fc.assert(
-    fc.property(delivery, ({ second, minute, hour, offsetMinutes, aroundHour, ...drawn }) => {
-      const schedule = `${second[0]} ${minute[0]} ${hour[0]} * * *`.trim();
-      const inADay = hour[1].flatMap((h) =>
-        minute[1].flatMap((m) => second[1].map((s) => h * HOUR_MS + m * MINUTE_MS + s * 1000)),
-      );
-      const firings = every(DAY_MS, 4 * DAY_MS, -4 * DAY_MS).flatMap((day) =>
-        inADay.map((ms) => MIDNIGHT + day + ms + offsetMinutes * MINUTE_MS),
-      );
-      const from =
-        firings.findIndex((time) => time >= MIDNIGHT + aroundHour * HOUR_MS) - FIRINGS_IN_A_ROW / 2;
-      const { skewMs, missedAfterMs, namesItsTime, percentLate } = drawn;
-
-      const names = firings.slice(from, from + FIRINGS_IN_A_ROW).map((time, i) => {
-        const untilNextMs = (firings[from + i + 1] ?? Number.POSITIVE_INFINITY) - time;
-        const maxLateMs = Math.min(untilNextMs / 2, 500);
-        const options = {
-          job: "job",
-          schedule,
-          ...(skewMs !== undefined && { skewMs }),
-          ...(missedAfterMs && { missedAfterMs }),
-        };
-        const named = namesItsTime ? { ...options, occurrence: new Date(time) } : options;
-        const [one, other] = percentLate.map(
-          (percent) =>
-            identifyOccurrence(named, time + Math.round((maxLateMs * percent) / 100)).occurrence.id,
+    fc.property(
+      delivery,
+      ({ second, minute, hour, zone: [timeZone, offsetMinutes], aroundHour, ...drawn }) => {
+        const schedule = `${second[0]} ${minute[0]} ${hour[0]} * * *`.trim();
+        const inADay = hour[1].flatMap((h) =>
+          minute[1].flatMap((m) => second[1].map((s) => h * HOUR_MS + m * MINUTE_MS + s * 1000)),
         );
-        expect(other, `${schedule} at ${new Date(time).toISOString()}`).toBe(one);
-        return one;
-      });
-      expect(names, schedule).toEqual([...new Set(names)]);
-    }),
+        const firings = every(DAY_MS, 4 * DAY_MS, -4 * DAY_MS).flatMap((day) =>
+          inADay.map((ms) => MIDNIGHT + day + ms + offsetMinutes * MINUTE_MS),
+        );
+        const from =
+          firings.findIndex((time) => time >= MIDNIGHT + aroundHour * HOUR_MS) - FIRINGS_IN_A_ROW / 2;
+        const { skewMs, missedAfterMs, namesItsTime, percentLate } = drawn;
+
+        const names = firings.slice(from, from + FIRINGS_IN_A_ROW).map((time, i) => {
+          const untilNextMs = (firings[from + i + 1] ?? Number.POSITIVE_INFINITY) - time;
+          const maxLateMs = Math.min(untilNextMs / 2, 500);
+          const options = {
+            job: "job",
+            schedule,
+            timeZone,
+            ...(skewMs !== undefined && { skewMs }),
+            ...(missedAfterMs && { missedAfterMs }),
+          };
+          const named = namesItsTime ? { ...options, occurrence: new Date(time) } : options;
+          const [one, other] = percentLate.map(
+            (percent) =>
+              identifyOccurrence(named, time + Math.round((maxLateMs * percent) / 100)).occurrence.id,
+          );
+          expect(other, `${schedule} at ${new Date(time).toISOString()}`).toBe(one);
+          return one;
+        });
+        expect(names, schedule).toEqual([...new Set(names)]);
+      },
+    ),
     { numRuns: 400 },
   );
 });

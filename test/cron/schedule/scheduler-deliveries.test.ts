@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import type { Cron, CronRunOptions, Outcome } from "../../../packages/sdk/cron/index.ts";
 import {
   answerFor,
@@ -152,35 +152,12 @@ function clockAt(time: string): ReturnType<typeof adjustableClock> {
 }
 
 onEveryEngine("cron.run called at a time that doesn't match the schedule", (f) => {
-  beforeEach(() => void vi.spyOn(console, "warn").mockImplementation(() => {}));
-  afterEach(() => void vi.restoreAllMocks());
-  const startWithoutZone = async (job: string, schedule: string, time: string) =>
-    cronClient(f, { clock: clockAt(time) }).cron.run({ job, schedule }, () => time);
   const start = async (job: string, schedule: string, time: string) => {
     const { cron } = cronClient(f, { clock: clockAt(time) });
     return cron.run({ job, schedule, timeZone: "Europe/Berlin" }, () => time);
   };
 
-  it.each([
-    ["0 9-17 * * *", Array.from({ length: 9 }, (_, i) => `${String(i + 10).padStart(2, "0")}:00:01`)],
-    ["0 9-17 * * *", Array.from({ length: 9 }, (_, i) => `${String(i + 13).padStart(2, "0")}:00:01`)],
-    ["0 6,8,9 * * *", ["11:00:01", "13:00:01", "14:00:01"]],
-    ["*/30 9,10 * * *", ["19:00:01", "19:30:01", "20:00:01", "20:30:01"]],
-  ])(
-    "runs %s without a timeZone once at each of %s and skips duplicates from a second machine",
-    async (schedule, times) => {
-      const job = f.name();
-      for (const time of times) {
-        expect(await startWithoutZone(job, schedule, `2026-11-24T${time}Z`), time).toMatchObject({
-          outcome: "ran",
-        });
-        const twice = await startWithoutZone(job, schedule, `2026-11-24T${time.replace(/1$/, "4")}Z`);
-        expect(twice, time).toMatchObject({ outcome: "skipped", why: "succeeded" });
-      }
-    },
-  );
-
-  it("runs a daily job without a timeZone every day across the scheduler's daylight saving changes", async () => {
+  it("runs a daily job every day across the scheduler's daylight saving changes", async () => {
     const job = f.name();
     // The scheduler runs on London time, which matches UTC in winter.
     for (const time of [
@@ -191,18 +168,9 @@ onEveryEngine("cron.run called at a time that doesn't match the schedule", (f) =
       "10-25T02:00:01+00",
     ]) {
       const { cron } = cronClient(f, { clock: clockAt(`2026-${time}:00`) });
-      const outcome = await cron.run({ job, schedule: "0 2 * * *" }, () => {});
+      const outcome = await cron.run({ job, schedule: "0 2 * * *", timeZone: "Europe/London" }, () => {});
       expect(outcome, time).toMatchObject({ outcome: "ran" });
     }
-  });
-
-  it("logs a warning and runs without scheduledAt if no timeZone is set", async () => {
-    const { cron } = cronClient(f, { clock: clockAt("2026-11-24T18:00:01Z") });
-    const outcome = await cron.run({ job: f.name(), schedule: "0 9-17 * * *" }, (run) => run.scheduledAt);
-    expect(outcome).toMatchObject({ outcome: "ran", result: undefined, lateMs: expect.closeTo(HOUR_MS, -4) });
-    expect(console.warn).toHaveBeenCalledExactlyOnceWith(
-      expect.stringContaining("timeZone to the scheduler's zone"),
-    );
   });
 
   it.each([
@@ -219,7 +187,6 @@ onEveryEngine("cron.run called at a time that doesn't match the schedule", (f) =
       statuses.push(`${outcome.outcome} ${answerFor(outcome).status}`);
     }
     expect(statuses).toEqual(["ran 200", "skipped 409", "ran 200"]);
-    expect(console.warn).not.toHaveBeenCalled();
   });
 
   it.each([

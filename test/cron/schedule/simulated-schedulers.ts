@@ -73,15 +73,19 @@ export const SCHEDULERS: Readonly<Record<string, Scheduler>> = {
     delayMs: [30 * MINUTE_MS, 50 * MINUTE_MS],
     missedAfterMs: 101 * MINUTE_MS,
     atMostDaily: true,
-    options: (schedule) => ({ schedule }),
+    options: (schedule) => ({ schedule, timeZone: "UTC" }),
   },
   "a scheduler whose clock is ahead": {
     delayMs: [-20_000, 0],
     missedAfterMs: 2 * MINUTE_MS,
     atMostDaily: true,
-    options: (schedule) => ({ schedule }),
+    options: (schedule) => ({ schedule, timeZone: "UTC" }),
   },
-  crontab: { delayMs: [0, 3000], missedAfterMs: 2 * MINUTE_MS, options: (schedule) => ({ schedule }) },
+  crontab: {
+    delayMs: [0, 3000],
+    missedAfterMs: 2 * MINUTE_MS,
+    options: (schedule) => ({ schedule, timeZone: "UTC" }),
+  },
   QStash: {
     delayMs: [0, 3000],
     missedAfterMs: 2 * MINUTE_MS,

@@ -46,6 +46,6 @@ export function paymentRequest(key: string, { type = "application/json", body = 
 export const LAMBDA_EVENTS = {
   scheduled: { time: atHour(0), resources: ["arn:aws:events:us-east-1:123456789012:rule/report"] },
   /** Has no time, so only Lambda's request ID identifies it. */
-  manual: { to: "ann" },
+  manual: { manual: true, to: "ann" },
 } as const;
 export const lambdaContext = () => ({ awsRequestId: "request-1", getRemainingTimeInMillis: () => MINUTE_MS });

@@ -91,7 +91,7 @@ it("P9 results, jobs, latches, and values leave no rows or alarm after their ret
   await once("small", () => "first", { keepForMs: DAY_MS });
   await once("large", () => large, { keepForMs: DAY_MS, maxResultLength: 1_000_000 });
   await expect(once("failed", () => Promise.reject(new Error("no luck")))).rejects.toThrow("no luck");
-  await cron.run({ job: "report", schedule: "0 0 * * *" }, () => 1);
+  await cron.run({ job: "report", schedule: "0 0 * * *", timeZone: "UTC" }, () => 1);
   await locks.latch("gate", { count: 2, keepMs: 3_600_000 }).countDown();
   await locks.update("value", () => "1", { valueTtlMs: DAY_MS });
 
@@ -157,7 +157,7 @@ it("cleanup averages at most five reads per row per day, even if rows expire eve
 
 it("P9 a job is listed until 90 days after its next scheduled time, and then removed", async () => {
   const { cron, idleFor } = newNamespace();
-  await cron.run({ job: "invoices", schedule: "0 0 1 * *", keepForMs: DAY_MS }, () => 1);
+  await cron.run({ job: "invoices", schedule: "0 0 1 * *", timeZone: "UTC", keepForMs: DAY_MS }, () => 1);
   await idleFor((31 + 90) * DAY_MS - MINUTE_MS);
   expect((await cron.status()).jobs).toMatchObject([{ job: "invoices", schedule: "0 0 1 * *" }]);
   await idleFor(2 * MINUTE_MS);

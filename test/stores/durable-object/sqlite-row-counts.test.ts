@@ -34,7 +34,7 @@ const USES: Readonly<Record<string, (name: string) => Promise<unknown>>> = {
   once: (name) => once(name, () => 1),
   "a look at a running key": () => once.peek(seedId(0)),
   forget: (name) => once(name, () => 1).then(() => once.forget(name)),
-  "a job": (name) => cron.run({ job: name, schedule: "0 0 * * *" }, () => 1),
+  "a job": (name) => cron.run({ job: name, schedule: "0 0 * * *", timeZone: "UTC" }, () => 1),
   history: () => cron.history(seedId(0)),
   "a page of jobs": () => cron.status(),
 };

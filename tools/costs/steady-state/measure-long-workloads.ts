@@ -54,7 +54,7 @@ export function measureServers(servers: number, workMs: number): Promise<Usage> 
         await sleep(everyMs - (Date.now() % everyMs));
         const outcomes = await Promise.all(
           clients.map((cron) =>
-            cron.run({ job: "report", schedule: "*/5 * * * *" }, () => sleep(durationMs)),
+            cron.run({ job: "report", schedule: "*/5 * * * *", timeZone: "UTC" }, () => sleep(durationMs)),
           ),
         );
         const runs = outcomes.filter(({ outcome }) => outcome === "ran").length;

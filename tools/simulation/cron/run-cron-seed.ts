@@ -118,7 +118,7 @@ export async function runCronSeed(
   async function callCron({ cron }: CronClient, at: number, fn: JobFunction) {
     const scheduledAt = new Date(EPOCH_MS + at);
     const occurrenceOptions = scenario.derivesOccurrence
-      ? { schedule: "0 * * * *", skewMs: SKEW_MS }
+      ? { schedule: "0 * * * *", timeZone: "UTC", skewMs: SKEW_MS }
       : { occurrence: scheduledAt, skewMs: SKEW_MS };
     const result = await cron.run({ job: JOB, ...occurrenceOptions, ...runOptionsOf(scenario) }, (run) =>
       fn(run.occurrence, run),

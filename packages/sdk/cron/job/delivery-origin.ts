@@ -6,8 +6,6 @@ export interface DeliveryOrigin {
   readonly trigger?: string;
   /** Takes precedence over a source in the options. */
   readonly source?: RunSource | undefined;
-  /** Set if `timeZone` came from the machine rather than the user. */
-  readonly isZoneAssumed?: boolean;
   /** Set if this delivery is known to come from the scheduler and may be arbitrarily late. */
   readonly mayBeLate?: boolean;
   /** Set to stop waiting at the next scheduled time, if that comes before `waitMs` elapses. */

@@ -2,7 +2,6 @@ import { invalid } from "../../core/errors.ts";
 import { HoldfastError, type RunOptions } from "../../core/index.ts";
 import { startRetryWindow } from "../../runs/attempt/retry-window.ts";
 import { runTaskCall } from "../../runs/attempt/run-task-call.ts";
-import { createStartRequests, fingerprintMismatchError } from "../../runs/attempt/send-begin-requests.ts";
 import type { Attempt, TaskPlan, TaskRunResult } from "../../runs/attempt/task-plan.ts";
 import type { RunsClientContext } from "../../runs/client-context.ts";
 import { withUnstoredResult } from "../../runs/results/unstored-result.ts";
@@ -13,6 +12,7 @@ import { type Outcome, toDeliveryOutcome } from "./delivery-outcome.ts";
 import { executeOccurrence } from "./execute-occurrence.ts";
 import type { JobContext } from "./lock-and-start-separately.ts";
 import { type ParsedRunOptions, parseRunOptions, replanCollidingRun } from "./parse-run-options.ts";
+import { reopenOccurrence } from "./reopen-occurrence.ts";
 import type { CronRunOptions } from "./run-options.ts";
 import { rejectOtherSource } from "./run-source.ts";
 import { findUnnormalizedResult } from "./unnormalized-result.ts";
@@ -38,8 +38,6 @@ export async function handleDelivery<T>(
   if (typeof fn !== "function") throw invalid("cron.run needs a function: cron.run(options, fn).");
   const nowEpochMs = context.clock.wall();
   let parsedRun = parseRunOptions(options, nowEpochMs, deliveryOrigin);
-  // The CLI prints its own warning that refers to its flags.
-  if (parsedRun.isZoneGuessed && !deliveryOrigin.isZoneAssumed) warnGuessedTimeZone(parsedRun);
   const executeParsedRun = () =>
     runTaskCall(context, parsedRun.plan, fn, (plan, wrappedFn) =>
       runOccurrence(context, { ...parsedRun, plan }, wrappedFn),
@@ -71,7 +69,8 @@ async function runOccurrence<T>(
   parsedRun: ParsedRunOptions,
   fn: JobFunction<T>,
 ): Promise<TaskRunResult<T>> {
-  if (parsedRun.force) await reopenOccurrence(context, parsedRun);
+  if (parsedRun.force)
+    await reopenOccurrence(context, parsedRun, retryOptionsForStart(context, parsedRun.plan));
   const storedResult = await findUnnormalizedResult(
     context,
     parsedRun,
@@ -98,32 +97,6 @@ function overdueRunError({ task }: ParsedRunOptions, overdueOccurrence: string):
       "over an hour. If that run is stuck, stop its process. If the job needs this long, give it its own time limit " +
       "with lockAtMostForMs.",
   );
-}
-
-function warnGuessedTimeZone({ task }: ParsedRunOptions): void {
-  console.warn(
-    `holdfast: the job ${JSON.stringify(task.job)} started at ${task.occurrence}, which doesn't match ` +
-      "its schedule in UTC. The scheduler may use another time zone, so this is treated as a separate run. A " +
-      "duplicate trigger at this time would also run. Set timeZone to the scheduler's zone, even if it's UTC.",
-  );
-}
-
-/**
- * Implements `force`. If the occurrence is still running, it isn't reopened, and this delivery handles it as it would
- * without `force`.
- */
-async function reopenOccurrence(
-  context: RunsClientContext,
-  { task, plan, fingerprint }: ParsedRunOptions,
-): Promise<void> {
-  const { commands } = context;
-  if (!commands.reopen)
-    throw invalid('"force" needs backend.commands.reopen. Implement that method, or pass a new occurrence.');
-  // Check the fingerprint before reopening, because the stored occurrence with this ID may belong to a different
-  // schedule.
-  const precheckReply = fingerprint === "" ? undefined : await createStartRequests(context, plan).precheck();
-  if (precheckReply?.state === "mismatch") throw fingerprintMismatchError(plan);
-  await commands.reopen({ ...task, force: true }, retryOptionsForStart(context, plan));
 }
 
 function retryOptionsForStart({ clock }: RunsClientContext, taskPlan: TaskPlan): RunOptions {

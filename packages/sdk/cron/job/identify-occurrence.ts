@@ -15,7 +15,6 @@ import {
   parseOccurrence,
 } from "../schedule/occurrence.ts";
 import { parseSchedule, type Schedule } from "../schedule/parse-schedule.ts";
-import { occurrenceInOtherZone } from "../schedule/unknown-time-zone.ts";
 import type { DeliveryOrigin } from "./delivery-origin.ts";
 import type { CronRunOptions } from "./run-options.ts";
 
@@ -25,8 +24,6 @@ export interface IdentifiedDelivery {
   readonly firedSchedule: Schedule | undefined;
   /** Time since the latest scheduled time. Set only if the call doesn't match the schedule. */
   readonly lateMs?: number;
-  /** Set if the call specified no time zone, and its timing suggests that the scheduler uses a non-default zone. */
-  readonly isZoneGuessed?: boolean;
 }
 
 /** @throws HoldfastError `invalid-argument` if no occurrence is available or one is invalid. */
@@ -46,19 +43,15 @@ export function identifyOccurrence(
   const { declaredSchedule, firedSchedule } = parseSchedules(options, undefined);
   const schedule = firedSchedule ?? declaredSchedule;
   if (!schedule) return identifyIntervalRun(options, nowEpochMs);
+  if (!hasTimeZone(options, schedule))
+    throw invalid(
+      'schedule needs a time zone to tell which run this is. Set timeZone to the zone that your scheduler uses, such as "UTC" or "Europe/Berlin".',
+    );
   const scheduledTime = deriveScheduledTime(schedule, nowEpochMs, skewMs);
-  // A forced run is manual, so it isn't expected to match the schedule. With `mayBeLate`, a delay says nothing about
-  // the scheduler's time zone.
+  // A forced run is manual, so it isn't expected to match the schedule.
   if (options.force || deliveryOrigin.mayBeLate)
     return { occurrence: occurrenceAt(scheduledTime), schedule, firedSchedule };
   const lateMs = nowEpochMs - scheduledTime;
-  const hasExplicitZone =
-    schedule.hasOwnZone || (options.timeZone !== undefined && !deliveryOrigin.isZoneAssumed);
-  const otherZoneOccurrence = hasExplicitZone
-    ? undefined
-    : occurrenceInOtherZone(schedule, nowEpochMs, scheduledTime, skewMs);
-  if (otherZoneOccurrence)
-    return { occurrence: otherZoneOccurrence, schedule, firedSchedule, lateMs, isZoneGuessed: true };
   const overdueByMs = lateMs - Math.max(MAX_TYPICAL_DELAY_MS, missedAfterMs);
   // When the clocks go back, some schedulers fire again at the repeated time, so the delay counts from then.
   const isOffSchedule =
@@ -69,6 +62,11 @@ export function identifyOccurrence(
     firedSchedule,
     ...(isOffSchedule && { lateMs }),
   };
+}
+
+/** Without a time zone, a schedule is read in UTC, which may not be when it fires. */
+export function hasTimeZone({ timeZone }: CronRunOptions, schedule: Schedule | undefined): boolean {
+  return !!schedule && (schedule.hasOwnZone || timeZone !== undefined);
 }
 
 function identifyIntervalRun({ lockAtLeastForMs }: CronRunOptions, nowEpochMs: number): IdentifiedDelivery {

@@ -13,22 +13,22 @@ export interface CronRunOptions extends CommonOptions {
   readonly job: string;
   /**
    * Identifies the run by its scheduled time (a Date or equivalent ISO string) or the platform's execution ID (1 to 128
-   * UTF-16 code units, without control characters). Default: derived from `schedule`. For a job on a plain interval,
-   * omit both and pass `lockAtLeastForMs`.
+   * UTF-16 code units, without control characters). Default: derived from `schedule` and `timeZone`. For a job on a plain
+   * interval, omit all three and pass `lockAtLeastForMs`.
    */
   readonly occurrence?: Date | string;
   /** A cron expression in the given `dialect`. Determines the default `occurrence` and appears in the status. */
   readonly schedule?: string;
   /**
    * The expression that fired, as reported by the scheduler, for jobs with multiple schedules. Overrides `schedule`.
-   * Two expressions that fire simultaneously are separate occurrences, but they share the job's lock, so pass
-   * `overlap: "queue"` to run both. Set by `fromCloudflare` and `fromVercel`.
+   * Two expressions that fire simultaneously are separate occurrences that share the job's lock, so by default, the
+   * second waits for the first. Set by `fromCloudflare` and `fromVercel`.
    */
   readonly firedBy?: string;
   /**
-   * The IANA time zone in which the scheduler fires `schedule`. When set, deliveries are always attributed to a
-   * scheduled time in this zone. Default: the expression's prefix (`CRON_TZ=Europe/Berlin 0 2 * * *`), otherwise UTC.
-   * Set it even for UTC. Without it, a call that matches the schedule in another zone runs with a warning.
+   * The IANA time zone in which the scheduler fires `schedule`. Required if you omit `occurrence`, unless the
+   * expression has a prefix (`CRON_TZ=Europe/Berlin 0 2 * * *`) or the dialect is `cloudflare` or `deno`, which always
+   * use UTC. With `occurrence`, it defaults to the prefix, otherwise UTC.
    */
   readonly timeZone?: string;
   /**
@@ -51,8 +51,9 @@ export interface CronRunOptions extends CommonOptions {
   readonly missedAfterMs?: number;
   /**
    * Runs the occurrence even if it already succeeded or exhausted its attempts. Intended for manual runs. The
-   * occurrence never runs concurrently with itself. If this call is skipped, the next delivery runs it. With the lock
-   * service, the key needs `locks:admin`. Default: false.
+   * occurrence must be recorded, or be one of the job's scheduled times. Otherwise, the call rejects with
+   * `invalid-argument`. The occurrence never runs concurrently with itself. If this call is skipped, the next delivery
+   * runs it. With the lock service, the key needs `locks:admin`. Default: false.
    */
   readonly force?: boolean;
   /**
@@ -64,7 +65,10 @@ export interface CronRunOptions extends CommonOptions {
    * call is then a separate occurrence.
    */
   readonly lockAtLeastForMs?: number;
-  /** Whether to skip, queue, or allow this occurrence while another is running. Default: `skip`. */
+  /**
+   * Whether to skip, queue, or allow this occurrence while another is running. Default: `skip`. With `firedBy`, the
+   * default is to queue, until the next scheduled time at most unless you set `waitMs`.
+   */
   readonly overlap?: "skip" | "queue" | "allow";
   /** Whether to skip or wait for the result if this occurrence is running elsewhere. Default: `skip`. */
   readonly whenRunning?: "skip" | "wait";
@@ -103,7 +107,10 @@ export interface CronRunOptions extends CommonOptions {
    * after a retry or crash.
    */
   readonly onMissed?: (missed: readonly Missed[]) => unknown;
-  /** Shown in the history. Up to 1,024 characters of JSON. Don't include secrets. */
+  /**
+   * Shown in the history. Up to 1,024 characters of JSON. Don't include secrets. Where the platform identifies a run's
+   * source, it's added as `holdfastSource` if it fits, and metadata that isn't an object moves to `value`.
+   */
   readonly metadata?: Json;
 }
 

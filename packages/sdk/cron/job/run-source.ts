@@ -1,6 +1,7 @@
 import { MAX_METADATA_LENGTH } from "../../core/argument-limits.ts";
 import { HoldfastError, type Json } from "../../core/index.ts";
-import { DEFAULT_NAMESPACE } from "../../core/store/env-vars.ts";
+import { processEnv } from "../../core/platform-and-env.ts";
+import { DEFAULT_NAMESPACE, readNamespaceVariable } from "../../core/store/env-vars.ts";
 import type { TaskRunResult } from "../../runs/attempt/task-plan.ts";
 import type { RunsClientContext } from "../../runs/client-context.ts";
 import type { JobTask } from "../schedule/occurrence.ts";
@@ -69,7 +70,10 @@ export function rejectOtherSource(
   const conflict = source.findConflict({
     fields,
     differs: (field) => !!fields[field] && !!source.fields[field] && fields[field] !== source.fields[field],
-    isNamespaceExplicit: !!namespace && namespace.current() !== DEFAULT_NAMESPACE,
+    // The variable counts even if it names the default, so that apps can share without moving their records.
+    isNamespaceExplicit:
+      (namespace?.current() ?? DEFAULT_NAMESPACE) !== DEFAULT_NAMESPACE ||
+      readNamespaceVariable(processEnv()) !== "",
   });
   if (conflict !== undefined)
     throw new HoldfastError(

@@ -56,16 +56,12 @@ function defaultSkewMs(
 export function matchScheduledTime(schedule: Schedule, reportedTimestamp: number): number | undefined {
   const latestTime = schedule.atOrBefore(reportedTimestamp);
   if (latestTime === undefined || latestTime === reportedTimestamp) return latestTime;
-  return deriveTriggerTime(schedule, reportedTimestamp, 0) === latestTime ? latestTime : undefined;
+  return roundDownToTrigger(schedule, reportedTimestamp) === latestTime ? latestTime : undefined;
 }
 
-/**
- * Returns the instant that a delivery at `nowMs` was fired for, without knowing the scheduler's time zone. Zones differ
- * by whole minutes, so any minute could be due, and only the schedule's seconds field is used.
- */
-export function deriveTriggerTime({ text }: Schedule, nowMs: number, skewMs = MIN_DEFAULT_SKEW_MS): number {
+/** Returns the latest instant that matches the schedule's seconds field, in any minute. */
+function roundDownToTrigger({ text }: Schedule, timestamp: number): number | undefined {
   const fields = text.split(" ");
   const hasSeconds = fields.length > 5 && !text.startsWith("cron(");
-  const everyMinuteTimes = createScheduledTimes(`${hasSeconds ? fields[0] : 0} * * * * *`, "UTC", "cron");
-  return deriveScheduledTime(everyMinuteTimes, nowMs, Math.min(skewMs, MIN_DEFAULT_SKEW_MS));
+  return createScheduledTimes(`${hasSeconds ? fields[0] : 0} * * * * *`, "UTC", "cron").atOrBefore(timestamp);
 }

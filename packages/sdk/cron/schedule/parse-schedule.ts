@@ -41,8 +41,8 @@ const MAX_CACHED_SCHEDULES = 100;
  * Parses a cron expression in its dialect, or an alias such as `@daily`.
  *
  * Clock changes follow cron(8). Fixed times run once, and times that the clocks skip run right after the gap. With `*`
- * in the hour, minute, or second field, runs follow the wall clock, so they repeat in a repeated hour. EventBridge
- * omits skipped times and never repeats a run.
+ * in the hour, minute, or second field, runs follow the wall clock, so they repeat in a repeated hour. `0-23/1` in the
+ * hour field counts as `*`. EventBridge omits skipped times and never repeats a run.
  *
  * @throws HoldfastError `invalid-argument`, naming the invalid or ambiguous field.
  */

@@ -126,6 +126,8 @@ function combineByMonthLength(
 function asFixedTimes(cronExpression: string, expandWildcards: boolean): string {
   const fields = cronExpression.split(" ");
   const hourIndex = hourFieldIndex(fields);
+  // Nest writes `EVERY_HOUR` this way, and fires it in both hours when the clocks go back.
+  if (fields[hourIndex] === "0-23/1") fields[hourIndex] = "*";
   const expandField = (field: string, i: number) =>
     expandSteps(expandWildcards ? field.replaceAll("*", i === hourIndex ? "0-23" : "0-59") : field);
   return fields.map((field, i) => (i > hourIndex ? field : expandField(field, i))).join(" ");

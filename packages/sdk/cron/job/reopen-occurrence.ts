@@ -1,0 +1,51 @@
+import { invalid } from "../../core/errors.ts";
+import type { RunOptions } from "../../core/index.ts";
+import { createStartRequests, fingerprintMismatchError } from "../../runs/attempt/send-begin-requests.ts";
+import type { RunsClientContext } from "../../runs/client-context.ts";
+import { parseStoredSchedule } from "../schedule/parse-schedule.ts";
+import { readTaskRecord } from "../status/read-run-history.ts";
+import type { ParsedRunOptions } from "./parse-run-options.ts";
+
+/**
+ * Implements `force`. If the occurrence is still running, it isn't reopened, and this delivery handles it as it would
+ * without `force`.
+ *
+ * @throws HoldfastError `invalid-argument` unless the occurrence is recorded or scheduled. A new occurrence would have
+ * new keys for its steps, so a rerun with a slightly wrong time would repeat them all.
+ */
+export async function reopenOccurrence(
+  context: RunsClientContext,
+  parsedRun: ParsedRunOptions,
+  options: RunOptions,
+): Promise<void> {
+  const { commands } = context;
+  const { task, unnormalizedTask, plan, fingerprint } = parsedRun;
+  if (!commands.reopen)
+    throw invalid('"force" needs backend.commands.reopen. Implement that method, or pass a new occurrence.');
+  // Check the fingerprint before reopening, because the stored occurrence with this ID may belong to a different
+  // schedule.
+  const precheckReply = fingerprint === "" ? undefined : await createStartRequests(context, plan).precheck();
+  if (precheckReply?.state === "mismatch") throw fingerprintMismatchError(plan);
+  const isKnown =
+    (await commands.reopen({ ...task, force: true }, options)) !== "unknown" ||
+    (await isScheduled(context, parsedRun, options)) ||
+    (await readTaskRecord(context, unnormalizedTask, options)) !== null;
+  if (!isKnown)
+    throw invalid(
+      `force needs an occurrence that's recorded or scheduled, but the job ${JSON.stringify(task.job)} has no ` +
+        `occurrence ${JSON.stringify(task.occurrence)}. Copy one from the job's history, or omit force to start a new one.`,
+    );
+}
+
+async function isScheduled(
+  { commands }: RunsClientContext,
+  { task: { job }, occurrence: { scheduledAt }, schedule, hasZone }: ParsedRunOptions,
+  options: RunOptions,
+): Promise<boolean> {
+  if (scheduledAt === undefined) return false;
+  // A manual run often doesn't pass the job's schedule, or its time zone.
+  const storedSchedule = hasZone
+    ? undefined
+    : parseStoredSchedule(await commands.history({ job, limit: 1 }, options));
+  return (storedSchedule ?? schedule)?.atOrBefore(scheduledAt) === scheduledAt;
+}

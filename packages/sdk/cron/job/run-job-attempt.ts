@@ -1,0 +1,53 @@
+import { type FailedAttempt, runAttempt, type StartedAttempt } from "../../runs/attempt/run-attempt.ts";
+import type { Attempt, AttemptResult, TaskPlan } from "../../runs/attempt/task-plan.ts";
+import { hasSeenAbort } from "../../runs/attempt/watch-for-early-stop.ts";
+import type { RunsClientContext } from "../../runs/client-context.ts";
+import { isResponse } from "../../runs/results/classify-response.ts";
+import { encodeResult } from "../../runs/results/serialize-result.ts";
+import { ThrownRedirectOr404 } from "../../runs/results/thrown-redirect-or-404.ts";
+import { STEP_SCOPE, type WithStepScope } from "../step/step-scope.ts";
+import { awaitResponseBody } from "./await-response-body.ts";
+
+interface JobCall<T> {
+  readonly context: RunsClientContext;
+  readonly plan: TaskPlan;
+  readonly fn: (run: Attempt) => T | Promise<T>;
+}
+
+/** Runs a job's function, including the body of a response that it returns, and records the outcome. */
+export async function runJobAttempt<T>(
+  { context, plan, fn }: JobCall<T>,
+  startedAttempt: StartedAttempt,
+  endsAt: number,
+  previousFailure?: FailedAttempt,
+): Promise<AttemptResult<T>> {
+  const stepScope: WithStepScope = { [STEP_SCOPE]: () => ({ context, plan, endsAt }) };
+  const attemptEnd = new AbortController();
+
+  async function runToEnd(attempt: Attempt): Promise<T> {
+    const returned = await fn(Object.assign(attempt, stepScope));
+    const hadSeenAbort = hasSeenAbort(startedAttempt.lease.signal);
+    const result = await awaitResponseBody(returned, attemptEnd.signal);
+    // A stream that sees the abort and ends is like a function that sees it and returns nothing.
+    return !hadSeenAbort && isResponse(result) && hasSeenAbort(startedAttempt.lease.signal)
+      ? (undefined as T)
+      : result;
+  }
+
+  const toStoredResult = (result: unknown) =>
+    encodeResult(result instanceof ThrownRedirectOr404 ? undefined : result, plan.maxResultLength);
+  const attemptResult = await runAttempt(
+    context,
+    plan,
+    startedAttempt,
+    runToEnd,
+    toStoredResult,
+    previousFailure,
+  )
+    // Otherwise, a body that outlasted the lease would be read forever.
+    .finally(() => attemptEnd.abort());
+  if (attemptResult.state === "failed") return attemptResult;
+  const { result } = attemptResult;
+  if (result instanceof ThrownRedirectOr404) throw result.thrown;
+  return { ...attemptResult, result };
+}
