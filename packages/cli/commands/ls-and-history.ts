@@ -49,7 +49,7 @@ Examples:
 export function historyCommand(parent: Command): void {
   const command = parent
     .command("history")
-    .description("show a job's recent runs, or list every job with its latest run")
+    .description("show a job's recent runs, or list every job with its state")
     .argument("[job]", "job name (omit to list all jobs)")
     .option("--limit <n>", "number of runs to show", integerParser(1, 200), 20)
     .option("--prefix <prefix>", "only list jobs whose names start with this prefix", "")

@@ -20,6 +20,7 @@ it.each([
       overdue: true,
       overdueSince: new Date(0),
       state,
+      occurrence: null,
       error: null,
     };
     expect(formatJobs([job]).split("\n")[1]?.split(/ +/)[1]).toBe(shown);
@@ -46,3 +47,16 @@ it.each([
     expect(row?.split(/ {2,}/).slice(1, 3)).toEqual(["succeeded", shown]);
   },
 );
+
+it("lists a failed job's occurrence and error after a backfill of an earlier one", async () => {
+  const cron = createCron({ store: memoryStore() });
+  const [earlier, failed] = ["2026-01-01T00:00:00.000Z", "2026-01-02T00:00:00.000Z"];
+  const fail = () => Promise.reject(new Error("no disk space"));
+  await cron.run({ job: "report", occurrence: failed, throwOnFailure: false }, fail);
+  await cron.run({ job: "report", occurrence: earlier }, () => {});
+  const { jobs } = await cron.status();
+  const cells = formatJobs(jobs).split("\n")[1]?.split(/ {2,}/) ?? [];
+  const error = "Error: no disk space";
+  expect([cells[1], cells[2], cells.at(-1)]).toEqual(["failed", failed, error]);
+  expect(jobs.map(jobToJson)).toMatchObject([{ state: "failed", occurrence: failed, error }]);
+});

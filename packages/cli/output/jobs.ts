@@ -19,12 +19,15 @@ export function runToJson(run: RunRecord): object {
 }
 
 export function jobToJson(status: JobStatus): object {
-  const { job, schedule, timeZone, state, overdue, lastSucceededAt, nextAt, latest } = status;
+  const { job, schedule, timeZone, state, occurrence, error, overdue, lastSucceededAt, nextAt, latest } =
+    status;
   return {
     job,
     schedule,
     timeZone,
     state,
+    occurrence,
+    error,
     overdue,
     lastSucceededAt,
     nextAt,
@@ -49,20 +52,28 @@ export function formatRuns(runs: readonly RunRecord[]): string {
 
 export function formatJobs(jobs: readonly JobStatus[]): string {
   if (jobs.length === 0) return "No jobs.";
-  const rows = jobs.map(({ job, state, latest, lastSucceededAt, nextAt, overdue, schedule, timeZone }) => [
-    job,
-    // Show a failed or abandoned state even if the job is overdue, because "OVERDUE" would wrongly blame the scheduler.
-    overdue && state !== "failed" && state !== "abandoned" ? "OVERDUE" : (state ?? "-"),
-    latest ? formatLatestOccurrence(latest) : "-",
-    lastSucceededAt?.toISOString() ?? "-",
-    nextAt?.toISOString() ?? "-",
-    schedule === null ? "-" : timeZone === "UTC" ? schedule : `${schedule} ${timeZone}`,
-  ]);
-  return formatTable(["JOB", "STATE", "LATEST", "LAST SUCCESS", "NEXT", "SCHEDULE"], rows);
+  const rows = jobs.map(
+    ({ job, state, occurrence, latest, error, lastSucceededAt, nextAt, overdue, schedule, timeZone }) => [
+      job,
+      // Show a failed or abandoned state even if the job is overdue, because "OVERDUE" would wrongly blame the scheduler.
+      overdue && state !== "failed" && state !== "abandoned" ? "OVERDUE" : (state ?? "-"),
+      formatOccurrence({ state, occurrence, latest }),
+      lastSucceededAt?.toISOString() ?? "-",
+      nextAt?.toISOString() ?? "-",
+      schedule === null ? "-" : timeZone === "UTC" ? schedule : `${schedule} ${timeZone}`,
+      error ?? "-",
+    ],
+  );
+  return formatTable(["JOB", "STATE", "OCCURRENCE", "LAST SUCCESS", "NEXT", "SCHEDULE", "ERROR"], rows);
 }
 
-/** A job's state comes from the last run that started, so it doesn't describe an occurrence that was skipped. */
-function formatLatestOccurrence({ occurrence, state, why }: RunRecord): string {
-  const isDuplicateDelivery = why === "succeeded" || why === "running";
-  return state === "skipped" && !isDuplicateDelivery ? `${occurrence} (skipped)` : occurrence;
+/** Names the occurrence that the state describes. If all else is well, it points out a later one that was skipped. */
+function formatOccurrence({
+  state,
+  occurrence,
+  latest,
+}: Pick<JobStatus, "state" | "occurrence" | "latest">): string {
+  const wasTurnedAway = latest?.state === "skipped" && latest.why !== "succeeded" && latest.why !== "running";
+  const needsAttention = state === "failed" || state === "abandoned" || state === "missed";
+  return wasTurnedAway && !needsAttention ? `${latest.occurrence} (skipped)` : (occurrence ?? "-");
 }
