@@ -83,6 +83,8 @@ const SDK_TO_CLI_NAMES: Readonly<Record<string, string>> = {
   "backoff.firstMs": "--backoff",
   timeZone: "--time-zone",
   dialect: "--dialect",
+  "force needs": "--force needs",
+  "omit force": "omit --force",
   "cron.run": "holdfast run",
   "an occurrence, or a schedule": "--occurrence, or a --schedule",
 };

@@ -167,6 +167,34 @@ onRealEngine("the holdfast CLI in a terminal", (fixture) => {
     expect(await lease.release()).toBe("released");
   });
 
+  describe("if the command leaves a process in the background", () => {
+    const start = async (name: string) => {
+      const work = `sleep 60 9>&- & echo work $! ours $PPID`;
+      const held = cli.start(["lock", name, "--grace", "1s", "--", "sh", "-c", work], {
+        // The shell survives Ctrl-C and keeps the terminal open.
+        wrapCommand: atTerminal(`trap : INT; holdfast; echo code $?; sleep 20`),
+      });
+      await held.waitForOutput("waiting for its background processes");
+      const [, workPid, ourPid] = /work (\d+) ours (\d+)/.exec(held.out()) ?? [];
+      return { held, workPid: Number(workPid), ourPid: Number(ourPid) };
+    };
+
+    it("Ctrl-C stops the process and releases the lock", async () => {
+      const name = fixture.name();
+      const { held, workPid } = await start(name);
+      held.child.stdin?.write(CTRL_C);
+      await held.waitForOutput("code 130");
+      expect(works(workPid)).toBe(false);
+      expect((await fixture.client().locks.inspect(name)).held).toBe(false);
+    });
+
+    it("the process is stopped if holdfast itself is killed", async () => {
+      const { workPid, ourPid } = await start(fixture.name());
+      process.kill(ourPid, "SIGKILL");
+      await vi.waitFor(() => expect(works(workPid)).toBe(false), WAIT_OPTIONS);
+    });
+  });
+
   describe("holdfast lock kills the command's whole process tree", () => {
     /** A shell with a child, with an orphan, and with a process in its own session. All ignore SIGTERM. */
     const stubborn = (what: string) => `trap "" TERM; echo ${what} $$; while :; do sleep 0.05; done`;

@@ -25,7 +25,7 @@ onRealEngine("holdfast lock when the lock is lost", (fixture) => {
       expect(Number(sign.exec(out)?.[1])).toBeLessThan(next.fence / 1000);
       expect(code).toBe(LOST);
       expect(err).toContain("the lock couldn't be renewed in time; stopping the command.");
-      expect(err).toContain("the lock was lost; the command exited with code");
+      expect(err).toContain("the lock couldn't be renewed in time; the command exited with code");
       await next.release();
     });
   });

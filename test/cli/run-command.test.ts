@@ -118,7 +118,14 @@ onRealEngine("holdfast run", (fixture) => {
     await running.waitForOutput("ready");
     running.child.kill("SIGTERM");
     expect((await running.ended).code).toBe(7);
-    expect(await ran(job)).toMatchObject([{ state: "failed", attempt: 1 }]);
+    const error = expect.stringContaining("holdfast received SIGTERM; the command exited with code 7");
+    expect(await ran(job)).toMatchObject([{ state: "failed", attempt: 1, error }]);
+  });
+
+  it("records the signal if something else kills the command", async () => {
+    const job = fixture.name();
+    expect((await cli.run([...run(job), "--shell", "--", "kill -KILL $$"])).code).toBe(137);
+    expect(await ran(job)).toMatchObject([{ error: expect.stringContaining("was killed by SIGKILL") }]);
   });
 
   it("exits with code 75 and allows a rerun if a signal stops the command, even if the command exits with 0", async () => {
@@ -127,16 +134,19 @@ onRealEngine("holdfast run", (fixture) => {
     const running = cli.start([...run(job), "--backoff", "10ms", "--", "sh", "-c", work]);
     await running.waitForOutput("ready");
     running.child.kill("SIGTERM");
-    const err = expect.stringContaining("a signal stopped the command");
+    const err = expect.stringContaining("holdfast received SIGTERM; the command exited with code 0");
     expect(await running.ended).toMatchObject({ code: NOT_DONE, out: "ready\n", err });
     expect(await cli.run([...run(job), "--", "echo", "again"])).toMatchObject({ code: 0, out: "again\n" });
   });
 
   it("stops the command and exits with code 75 after --at-most", async () => {
-    const { code, err } = await cli.run([...run(fixture.name()), "--at-most", "3s", "--", "sleep", "30"]);
+    const job = fixture.name();
+    const { code, err } = await cli.run([...run(job), "--at-most", "3s", "--", "sleep", "30"]);
     expect(code).toBe(75);
     expect(err).toContain("the --at-most time limit is almost up; stopping the command.");
-    expect(err).toContain("the run was stopped; the command exited with code 143");
+    const reason = "the --at-most time limit was reached; the command exited with code 143";
+    expect(err).toContain(reason);
+    expect(await ran(job)).toMatchObject([{ error: expect.stringContaining(reason) }]);
   });
 
   it("exits silently with code 75 if --at-least blocks the next occurrence", async () => {
@@ -155,6 +165,14 @@ onRealEngine("holdfast run", (fixture) => {
     expect(await start()).toMatchObject({ code: 0, out: "", err });
     expect(await start("--quiet")).toMatchObject({ code: 0, out: "", err: "" });
     expect(await start("--force")).toMatchObject({ code: 0, out: "ran\n", err: "" });
+  }, 60_000);
+
+  it("exits with code 64 if --force names an occurrence that the job never had", async () => {
+    const job = fixture.name();
+    await cli.run([...run(job, "1"), "--", "true"]);
+    const force = (occurrence: string) => cli.run([...run(job, occurrence), "--force", "--", "echo", "ran"]);
+    expect(await force("2")).toMatchObject({ code: 64, out: "", err: expect.stringContaining("--force") });
+    expect(await force("1")).toMatchObject({ code: 0, out: "ran\n" });
   }, 60_000);
 
   it("follows --when-running, --overlap, and the exit code options while the job is already running", async () => {

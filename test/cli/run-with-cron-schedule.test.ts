@@ -1,7 +1,7 @@
-import { expect, it } from "vitest";
+import { expect, it, vi } from "vitest";
 import { cronClient } from "../cron/client-helpers.ts";
 import { onRealEngine } from "../support/fixture.ts";
-import { setupCli } from "./cli.ts";
+import { setupCli, WAIT_OPTIONS } from "./cli.ts";
 
 /** Returns Node options that shift the process's clock to `time`. */
 function at(time: string): string {
@@ -39,6 +39,26 @@ onRealEngine("holdfast run with a cron schedule", (fixture) => {
     expect([code, err]).toEqual([64, expect.stringContaining("use Europe/London")]);
   });
 
+  it.each(["GITHUB_ACTIONS", "CI", "KUBERNETES_SERVICE_HOST"])(
+    "requires a time zone if %s is set, because the scheduler isn't on this machine",
+    async (variable) => {
+      const fire = (schedule: string, ...flags: string[]) =>
+        start(fixture.name(), schedule, "2026-11-23T02:00:01Z", { TZ: "UTC", [variable]: "true" }, ...flags);
+      expect(await fire("0 2 * * *")).toMatchObject({
+        code: 64,
+        out: "",
+        err: expect.stringContaining("--time-zone"),
+      });
+      const accepted = await Promise.all([
+        fire("0 2 * * *", "--time-zone", "UTC"),
+        fire("CRON_TZ=UTC 0 2 * * *"),
+        fire("0 2 * * *", "--occurrence", "1"),
+      ]);
+      expect(accepted.map(({ out }) => out)).toEqual(["ran\n", "ran\n", "ran\n"]);
+    },
+    60_000,
+  );
+
   it("runs daily and warns about the time zone if cron ignores CRON_TZ, as on Debian", async () => {
     const job = fixture.name();
     const tokyo = { CRON_TZ: "Asia/Tokyo", TZ: "UTC" };
@@ -64,7 +84,7 @@ onRealEngine("holdfast run with a cron schedule", (fixture) => {
 
   it("allows a run on GitHub Actions to be an hour late before it's treated as missed", async () => {
     const job = fixture.name();
-    await start(job, "0 2 * * *", "2026-11-23T02:00:01Z", { TZ: "UTC", GITHUB_ACTIONS: "true" });
+    await start(job, "0 2 * * *", "2026-11-23T02:00:01Z", { GITHUB_ACTIONS: "true" }, "--time-zone", "UTC");
     const stored = await fixture.gateway.command("HGET", `holdfast:{cron:${job}}:job`, "missed_after");
     expect(stored).toBe("3600000");
   });
@@ -105,8 +125,14 @@ onRealEngine("holdfast run with a cron schedule", (fixture) => {
   it("accepts a scheduled GitHub Actions run that is over an hour late, and skips its duplicate without an error", async () => {
     const job = fixture.name();
     const fire = (time: string, event: string) =>
-      start(job, "0 */2 * * *", time, { TZ: "UTC", GITHUB_ACTIONS: "true", GITHUB_EVENT_NAME: event });
-    // In another time zone, this run would be on time.
+      start(
+        job,
+        "0 */2 * * *",
+        time,
+        { GITHUB_ACTIONS: "true", GITHUB_EVENT_NAME: event },
+        "--time-zone",
+        "UTC",
+      );
     const first = await fire("2026-11-23T03:00:01Z", "schedule");
     const duplicate = await fire("2026-11-23T03:40:00Z", "schedule");
     expect([first, duplicate]).toMatchObject([
@@ -117,27 +143,55 @@ onRealEngine("holdfast run with a cron schedule", (fixture) => {
     expect(await fire("2026-11-23T03:40:00Z", "workflow_dispatch")).toMatchObject({ code: 65, out: "" });
   }, 60_000);
 
-  it("exits with code 75 and prints the reason on GitHub Actions if another occurrence is running", async () => {
+  it("exits with code 75 and prints the reason on GitHub Actions if --overlap skip blocks the run", async () => {
     const job = fixture.name();
     const env = { TZ: "UTC", GITHUB_ACTIONS: "true" };
     await cronClient(fixture).cron.run({ job, occurrence: "another" }, async () => {
-      const step = await cli.run(["run", "--job", job, "--fired-by", "0 * * * *", "--", "echo", "ran"], {
-        env,
-      });
+      const step = await cli.run(
+        [
+          "run",
+          "--job",
+          job,
+          "--fired-by",
+          "0 * * * *",
+          "--time-zone",
+          "UTC",
+          "--overlap",
+          "skip",
+          "--",
+          "echo",
+          "ran",
+        ],
+        {
+          env,
+        },
+      );
       expect(step).toMatchObject({ code: 75, err: expect.stringContaining("another occurrence is running") });
     });
   }, 60_000);
 
-  it.each([
-    [["--time-zone", "UTC"], { code: 65, out: "" }],
-    [[], { code: 0, out: "ran\n" }],
-  ])(
-    "with flags %j, a run that starts an hour early ends with %j and an off-schedule warning",
-    async (flags, ended) => {
+  it("waits for another occurrence by default with --fired-by", async () => {
+    const job = fixture.name();
+    const { locks } = fixture.client();
+    const args = ["run", "--job", job, "--fired-by", "0 0 1 1 *", "--", "echo", "ran"];
+    const lease = await locks.acquire(`cron:${job}`);
+    const second = cli.start(args);
+    await vi.waitFor(async () => expect((await locks.inspect(lease.name)).waiting).toBe(1), WAIT_OPTIONS);
+    await lease.release();
+    expect(await second.ended).toMatchObject({ code: 0, out: "ran\n" });
+  }, 60_000);
+
+  it.each([[["--time-zone", "UTC"]], [[]]])(
+    "with flags %j, a run that starts an hour early exits with code 65 and an off-schedule warning",
+    async (flags) => {
       const job = fixture.name();
       await start(job, "0 2 * * *", "2026-11-23T02:00:01Z", { TZ: "UTC" }, ...flags);
       const early = await start(job, "0 2 * * *", "2026-11-24T01:00:01Z", { TZ: "UTC" }, ...flags);
-      expect(early).toMatchObject({ ...ended, err: expect.stringContaining("this run is off schedule") });
+      expect(early).toMatchObject({
+        code: 65,
+        out: "",
+        err: expect.stringContaining("this run is off schedule"),
+      });
     },
   );
 

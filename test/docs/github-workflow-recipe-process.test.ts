@@ -14,6 +14,7 @@ const [DAILY, WEEKLY] = ["0 2 * * *", "0 2 * * MON"];
 interface WorkflowRun {
   readonly at: string;
   readonly id: string;
+  readonly attempt?: number;
   readonly schedule?: string;
   readonly input?: string;
   readonly fails?: boolean;
@@ -56,6 +57,7 @@ onRealEngine("the GitHub Actions guide's workflow", (f) => {
         GITHUB_ACTIONS: "true",
         GITHUB_EVENT_NAME: run.schedule ? "schedule" : "workflow_dispatch",
         GITHUB_RUN_ID: run.id,
+        GITHUB_RUN_ATTEMPT: String(run.attempt ?? 1),
         HOLDFAST_NAMESPACE: namespace,
         NODE_OPTIONS: `--import=data:text/javascript,const{now}=Date;Date.now=()=>now()+(${aheadMs})`,
       },
@@ -63,7 +65,7 @@ onRealEngine("the GitHub Actions guide's workflow", (f) => {
     return `${code} ${out}`.trim();
   }
 
-  it("retries an old occurrence once if it's entered as the input, but not if its run is rerun", async () => {
+  it("retries an old occurrence once if it's entered as the input, and then skips its rerun", async () => {
     const failedRun = { at: "2026-11-17T02:05:00Z", id: "1", schedule: DAILY };
     expect(await runWorkflow({ ...failedRun, fails: true })).toBe("1");
     expect(await runWorkflow({ at: "2026-11-20T02:40:00Z", id: "2", schedule: DAILY })).toBe(
@@ -71,10 +73,10 @@ onRealEngine("the GitHub Actions guide's workflow", (f) => {
     );
 
     const at = "2026-11-20T10:00:00Z";
-    expect(await runWorkflow({ ...failedRun, at })).toBe("0");
     const input = "2026-11-17T02:00:00Z";
     expect(await runWorkflow({ at, id: "3", input })).toBe("0 Reporting on 2026-11-17");
     expect(await runWorkflow({ at, id: "4", input })).toBe("0");
+    expect(await runWorkflow({ ...failedRun, at, attempt: 2 })).toBe("0");
   });
 
   it("retries the second of two coinciding schedules if its full name is the input", async () => {
@@ -86,7 +88,16 @@ onRealEngine("the GitHub Actions guide's workflow", (f) => {
     expect((await cli.run(["history", "report", "--namespace", namespace])).out).toContain(input);
     const at = "2026-11-26T10:00:00Z";
     expect(await runWorkflow({ at, id: "3", input })).toBe("0 Reporting on 2026-11-23");
-    expect(await runWorkflow({ at, id: "2", schedule: WEEKLY })).toBe("0");
+    expect(await runWorkflow({ at, id: "2", schedule: WEEKLY, attempt: 2 })).toBe("0");
+  });
+
+  it("retries the second of two coinciding schedules if its run is rerun", async () => {
+    const weekly = { at: "2026-11-23T02:05:00Z", id: "2", schedule: WEEKLY };
+    await runWorkflow({ ...weekly, id: "1", schedule: DAILY });
+    await runWorkflow({ ...weekly, fails: true });
+    expect(await runWorkflow({ ...weekly, at: "2026-12-01T10:00:00Z", attempt: 2 })).toBe(
+      "0 Reporting on 2026-11-23",
+    );
   });
 
   it("reports the date in the script's time zone if the run is scheduled before midnight UTC", async () => {

@@ -5,8 +5,8 @@ import { spawn } from "node:child_process";
  * command would keep running after its lease expired.
  */
 export interface Watchdog {
-  /** Sets the PID to terminate. A negative number means a process group. */
-  watch(pidOrGroupId: number): void;
+  /** Sets the PID to terminate. A negative number means a process group, and `undefined` clears the PID. */
+  watch(pidOrGroupId: number | undefined): void;
   /** Stops watching without terminating anything. */
   dismiss(): void;
 }
@@ -18,8 +18,8 @@ export interface Watchdog {
 // and HOLDFAST_FENCE in its environment. It avoids sending a process the same signal twice, because some programs count
 // signals.
 //
-// If the pipe closes before a PID arrives, the CLI died while spawning the command. In that case, the shell uses the
-// same two variables to find the command.
+// If the pipe closes without a PID, the CLI died while spawning the command or after the command exited. In that case,
+// the shell finds the processes by those two variables alone.
 const WATCHDOG_SCRIPT = `
 target=
 while read -r line; do target=$line; done
@@ -43,7 +43,8 @@ while [ -z "$target" ] && [ "$tenths" -lt 10 ]; do
   [ -n "$target" ] || sleep 0.1
   tenths=$((tenths + 1))
 done
-tell TERM "$target" || exit 0
+[ -n "$target" ] || exit 0
+tell TERM "$target"
 others=$(family "$@")
 tell TERM $others
 all="$target $others"
@@ -78,7 +79,7 @@ export function startWatchdog(graceMs: number, envMarkers: Readonly<Record<strin
   shell.on("error", () => {});
   shell.stdin.on("error", () => {});
   return {
-    watch: (pidOrGroupId) => void shell.stdin.write(`${pidOrGroupId}\n`),
+    watch: (pidOrGroupId) => void shell.stdin.write(`${pidOrGroupId ?? ""}\n`),
     dismiss: () => void shell.kill("SIGKILL"),
   };
 }

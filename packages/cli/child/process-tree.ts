@@ -42,7 +42,10 @@ export function trackProcessTree(
     const processByPid = new Map(otherProcesses.map((proc) => [proc.pid, proc]));
     const isInTree = (proc: ProcessInfo | undefined): boolean =>
       proc !== undefined &&
-      (proc.hasEnvMarkers || isTrackedProcess(proc) || isInTree(processByPid.get(proc.parentPid)));
+      (proc.hasEnvMarkers ||
+        proc.group === pid ||
+        isTrackedProcess(proc) ||
+        isInTree(processByPid.get(proc.parentPid)));
     const treeProcesses = otherProcesses.filter(isInTree);
     for (const proc of treeProcesses) startTimeByPid.set(proc.pid, proc.startedAt);
     // The command normally leads its own process group. In a terminal it shares ours, so match either group.

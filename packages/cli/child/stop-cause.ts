@@ -18,6 +18,6 @@ function lastsUntilTimeLimit(lease: Lease): boolean {
 }
 
 export function describeStopCause(cause: StopCause, limitFlag: string): string {
-  if (cause === "time-limit") return `the ${limitFlag} time limit is almost up`;
+  if (cause === "time-limit") return `the ${limitFlag} time limit was reached`;
   return cause === "lost" ? "the lock was lost" : "the lock couldn't be renewed in time";
 }

@@ -49,6 +49,7 @@ Examples:
   holdfast lock nightly --shell -- 'make && make publish'
 
 The command receives the environment variables HOLDFAST_NAME, HOLDFAST_KIND, and HOLDFAST_FENCE.
+The lock is held until the command and its background processes exit.
 
 holdfast exits with the command's exit code, 128+n if terminated by signal n, or one of these codes:
   1    the lock is held by someone else (change this code with -E)
@@ -136,10 +137,13 @@ async function runUnderLock(name: string, options: LockOptions, cli: CliContext)
           HOLDFAST_FENCE: String(lease.fence),
         };
         const heldLease = { lease, signal: lease.signal };
-        const result = await superviseCommand({ argv, shell, env }, heldLease, graceMs, signalListener, {
-          limitFlag: "--max-hold",
-          summarize: (cause) => (cause === "time-limit" ? "the time limit was reached" : "the lock was lost"),
-        });
+        const result = await superviseCommand(
+          { argv, shell, env },
+          heldLease,
+          graceMs,
+          signalListener,
+          "--max-hold",
+        );
         exitCode = result.exitCode;
       } finally {
         releaseOutcome = await releaseOrWarn(lease);

@@ -1,12 +1,17 @@
 import type { CronRunOptions, Missed } from "@holdfast/sdk/cron";
 import { type DeliveryOrigin, manualOccurrence } from "@holdfast/sdk/internal";
+import { usageError } from "../failures-and-exit-codes.ts";
 import { printMessage } from "../output/terminal-text.ts";
 import { systemTimeZone } from "../system-time-zone.ts";
+import { gitHubSource, isGitHubSchedule, isOnGitHub } from "./github-actions.ts";
 
 // Maps a `holdfast run` invocation to an occurrence.
 
 /** How late a run on GitHub Actions can be before it counts as missed. Scheduled runs often start 40 minutes late. */
 const GITHUB_MAX_DELAY_MS = 3_600_000;
+
+/** These mean that the scheduler isn't on this machine, so it has a time zone setting of its own. */
+const REMOTE_SCHEDULER_VARIABLES = ["GITHUB_ACTIONS", "CI", "KUBERNETES_SERVICE_HOST"];
 
 type OccurrenceFlags = Pick<
   CronRunOptions,
@@ -20,17 +25,14 @@ interface RunTrigger {
   readonly origin: DeliveryOrigin;
 }
 
-export function isOnGitHub(): boolean {
-  return process.env.GITHUB_ACTIONS === "true";
-}
-
 export function resolveRunTrigger(flags: OccurrenceFlags): RunTrigger {
   // On GitHub, treat `--schedule` as `--fired-by`. All of a workflow's cron entries run the same steps, so the flag can
   // only mean the entry that triggered this run.
   const useScheduleAsFiredBy = isOnGitHub() && flags.occurrence === undefined;
   const firedBy = flags.firedBy ?? (useScheduleAsFiredBy ? flags.schedule : undefined);
+  const source = gitHubSource();
   // Workflows pass in `github.event.schedule`, which is empty for a manual run.
-  if (firedBy === "") return { options: { occurrence: manualOccurrenceName() }, origin: {} };
+  if (firedBy === "") return { options: { occurrence: manualOccurrenceName() }, origin: { source } };
   const cronExpression = firedBy ?? flags.schedule;
   const timeZone = flags.timeZone ?? defaultTimeZone(cronExpression, flags);
   const options = {
@@ -40,16 +42,7 @@ export function resolveRunTrigger(flags: OccurrenceFlags): RunTrigger {
     ...(timeZone !== undefined && { timeZone }),
     ...(cronExpression !== undefined && { onMissed: reportMissed }),
   };
-  return { options, origin: { isZoneAssumed: flags.timeZone === undefined, mayBeLate: isGitHubSchedule() } };
-}
-
-/**
- * Whether this is a scheduled GitHub Actions run. Such a run may start late, so it isn't treated as off schedule.
- * Manual and push-triggered runs get no such allowance: they're never late, and the step must fail if their work is
- * skipped.
- */
-function isGitHubSchedule(): boolean {
-  return isOnGitHub() && (process.env.GITHUB_EVENT_NAME || "schedule") === "schedule";
+  return { options, origin: { source, mayBeLate: isGitHubSchedule() } };
 }
 
 /**
@@ -64,13 +57,22 @@ function manualOccurrenceName(): string {
 /**
  * Returns the machine's time zone if the schedule needs one. Prints the zone only if stderr is a terminal or --verbose
  * is set. Users can also find the zone in `holdfast history`.
+ *
+ * @throws Failure if the occurrence depends on the zone, and the machine's zone may not be the scheduler's.
  */
 function defaultTimeZone(
   cronExpression: string | undefined,
-  { dialect, verbose }: OccurrenceFlags,
+  { occurrence, dialect, verbose }: OccurrenceFlags,
 ): string | undefined {
   const zone = cronExpression === undefined ? undefined : systemTimeZone(cronExpression, dialect);
-  if (zone !== undefined && (verbose || process.stderr.isTTY))
+  if (zone === undefined) return undefined;
+  const variable = REMOTE_SCHEDULER_VARIABLES.find((name) => process.env[name]);
+  if (variable && occurrence === undefined && !process.env.CRON_TZ)
+    throw usageError(
+      `the schedule needs --time-zone, because ${variable} is set, so the scheduler may not use this machine's zone. ` +
+        "Pass the schedule's zone, such as Europe/Berlin, or UTC if your scheduler uses that.",
+    );
+  if (verbose || process.stderr.isTTY)
     printMessage(`the schedule uses this machine's time zone (${zone}); use --time-zone to change it.`);
   return zone;
 }
