@@ -5,9 +5,13 @@ interface Env {
 }
 
 export default {
-  fetch: withQStash("report", async (request, env: Env) => {
-    const { occurrence, signal } = request.run;
-    const response = await fetch(env.REPORTS_URL, { method: "POST", body: occurrence, signal });
-    if (!response.ok) throw new Error(`the report was rejected: ${response.status}`);
-  }),
+  fetch: withQStash(
+    "report",
+    async (request, env: Env) => {
+      const { occurrence, signal } = request.run;
+      const response = await fetch(env.REPORTS_URL, { method: "POST", body: occurrence, signal });
+      if (!response.ok) throw new Error(`the report was rejected: ${response.status}`);
+    },
+    { overlap: "queue" },
+  ),
 };

@@ -36,7 +36,7 @@ const WRAPPERS = {
     env,
   }),
   withVercelCron: withVercelCron("order", placeOrder, { store, env }),
-  withQStash: withQStash("order", placeOrder, { store, env }),
+  withQStash: withQStash("order", placeOrder, { store, env, overlap: "allow" }),
 };
 
 listen({ fetch: WRAPPERS[wrapperName as keyof typeof WRAPPERS] });

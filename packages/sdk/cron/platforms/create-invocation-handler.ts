@@ -14,6 +14,7 @@ import { handleDelivery, type Run } from "../job/handle-delivery.ts";
 import type { JobContext } from "../job/lock-and-start-separately.ts";
 import { parseRunOptions } from "../job/parse-run-options.ts";
 import { type CronRunOptions, JOB_OPTIONS } from "../job/run-options.ts";
+import { type AwaitStream, createStreamWaiter } from "./await-returned-stream.ts";
 import {
   abortBeforeLimit,
   type DeliveryStage,
@@ -39,12 +40,12 @@ interface PlatformOptions {
   readonly schedule?: string;
   /**
    * The IANA time zone in which the platform fires `schedule`. Cloudflare always uses UTC, so `cloudflareCron` rejects
-   * other zones. Default: UTC.
+   * other zones. Required for a backup trigger of a Vercel schedule, which sends no scheduled time. Default: UTC.
    */
   readonly timeZone?: string;
   /**
    * What to do while another occurrence is running: skip this one, queue it, or allow both. With `withEventBridge`, an
-   * invocation that `skip` skips succeeds, so Lambda doesn't retry it. Default: `queue`.
+   * invocation that `skip` skips succeeds, so Lambda doesn't retry it. Default: `queue`. `withQStash` has no default.
    */
   readonly overlap?: "skip" | "queue" | "allow";
   /** What to do if this occurrence is running elsewhere: skip it or wait for its result. Default: `wait`. */
@@ -138,7 +139,7 @@ interface Invocation {
 
 export type InvocationHandler = (
   invocation: Invocation,
-  callback: (run: ScheduledRun) => unknown,
+  callback: (run: ScheduledRun, awaitStream: AwaitStream) => unknown,
 ) => Promise<Outcome<unknown>>;
 
 /** @throws HoldfastError `invalid-argument` for an invalid name, function, or option. */
@@ -203,9 +204,10 @@ export function createInvocationHandler(
     // run.
     const { onMissed: _onMissed, timeZone: _timeZone, ...optionsWithoutSchedule } = callOptions;
     const { firedBy } = run;
+    const deliveryEnd = new AbortController();
     const startCallback = (jobRun: Run) => {
       deliveryStage = "running";
-      return callback({ ...jobRun, firedBy });
+      return callback({ ...jobRun, firedBy }, createStreamWaiter(jobRun.signal, deliveryEnd.signal));
     };
     try {
       const effectiveOptions = (callOptions.schedule ?? firedBy) ? callOptions : optionsWithoutSchedule;
@@ -216,6 +218,7 @@ export function createInvocationHandler(
       logDuplicate(outcome);
       return outcome;
     } finally {
+      deliveryEnd.abort();
       timeLimitAbort.stop();
       stop();
     }

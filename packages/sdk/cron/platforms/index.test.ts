@@ -107,7 +107,7 @@ describe("fromEventBridge", () => {
     ["arn:aws:scheduler:eu-central-1:123456789012:schedule/default/report", "default/report"],
     ["arn:aws-cn:scheduler:cn-north-1:123456789012:schedule/billing/report", "billing/report"],
   ])("maps the ARN %s to the job name %s", (arn, job) => {
-    expect(fromEventBridge({ time, resources: [arn] })).toEqual({ job, occurrence: time });
+    expect(fromEventBridge({ time, resources: [arn] })).toMatchObject({ job, occurrence: time });
   });
 
   it.each([

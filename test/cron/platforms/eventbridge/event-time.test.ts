@@ -30,13 +30,35 @@ it.each([
     ...["<time>", "$.time", "{{iso8601}}", "now", "undefined", " ", "02:00", "2:00 AM", "1"],
     ...["rate(5 minutes)", "0 2 * * *", "cron(0 2 1 JAN ? 2026-2030)", "daily-9am", "0900", "09:00+09:00"],
     ...["0900-1700", "T02:00:00Z", "v1", "nightlyReport0900", "arn:aws:iam::123456789012:root"],
+    // Execution IDs, including some that contain a date or an epoch time.
+    ...["4f1c9a07be52d6e3", "d32c5kddcf5bb8c3", "dkcfkddcf5bbacce", "a1767232800bcdef", "ab20260101cdef12"],
+    ...["run 3f2b8c1e-9d4a-4e7b-a1c6-ab1767232800", "2026-01-01T02:00:00Z/d32c5kddcf5bb8c3"],
   ].map((time) => [time, ARN, `"${time}", isn't a timestamp`]),
+  ["1970-01-01T00:00:00Z", ARN, "no scheduled time"],
 ])(
-  "withEventBridge warns and deduplicates only by request ID if the event time is %j and the ARN is %s",
+  "withEventBridge rejects the time %j with the ARN %s, unless the event is a manual run",
   async (time, arn, advice) => {
-    expect(await deliver(time, arn, ["a", "b", "c", "a"])).toEqual(["by hand a", "by hand b", "by hand c"]);
-    expect(console.warn).toHaveBeenCalledWith(expect.stringContaining(advice));
-    expect(() => fromEventBridge({ time, resources: [arn] })).toThrow(advice);
+    const work = vi.fn(async (_event: object) => {});
+    const handler = withEventBridge("report", work, { store: memoryStore() });
+    const event = { time, resources: [arn] };
+    await expect(handler(event, contextFor(30_000))).rejects.toMatchObject({
+      code: "invalid-argument",
+      message: expect.stringContaining(advice),
+    });
+    expect(() => fromEventBridge(event)).toThrow(advice);
+    expect(work).not.toHaveBeenCalled();
+    await handler({ ...event, manual: true }, contextFor(30_000));
+    expect(work).toHaveBeenCalledOnce();
+  },
+);
+
+it.each([{}, null, { key1: "value1" }, { manual: "false" }, { time: "2026-01-01T02:00:00Z", resources: [] }])(
+  "withEventBridge rejects the event %j and says how to run the job manually",
+  async (event) => {
+    const work = vi.fn(async (_event: unknown) => {});
+    const handler = withEventBridge("report", work, { store: memoryStore() });
+    await expect(handler(event, contextFor(30_000))).rejects.toThrow('{"manual": true}');
+    expect(work).not.toHaveBeenCalled();
   },
 );
 
@@ -45,7 +67,7 @@ it.each([
   "[eu] 2026-01-01T02:00:00Z",
   "2026-01-01",
   "1767232800",
-  "4f1c9a07be52d6e3",
+  "20260101T020000Z/eu",
   "{2026/1/1}",
   "1.1.2026",
   "20260101",
@@ -54,9 +76,7 @@ it.each([
   "January 1, 2026",
   "[1767232800]",
   "1767232800000",
-  "d32c5kddcf5bb8c3",
-  "dkcfkddcf5bbacce",
-  "run 3f2b8c1e-9d4a-4e7b-a1c6-5e8f0b2d7a94",
+  "1767232800000000",
 ])("withEventBridge warns and skips duplicates if the event time is the ID-like string %j", async (time) => {
   expect(await deliver(time, ARN, ["a", "b", "c"])).toEqual([time]);
   expect(console.warn).toHaveBeenCalledWith(expect.stringContaining("skipped as duplicates"));

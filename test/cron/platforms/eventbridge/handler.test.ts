@@ -61,12 +61,13 @@ onEveryEngine("withEventBridge", (f) => {
     expect([new Set(ends), counts]).toEqual([new Set(["ok"]), { runs: 4, peakConcurrency: 1 }]);
   });
 
-  it("runs each manual test event under the job's lock, but skips a duplicate request ID", async () => {
+  it("runs each manual event under the job's lock, but skips a duplicate request ID", async () => {
     const { work, counts } = timedWork(1000);
     const handler = withEventBridge("report", work);
-    const sample = { time: "1970-01-01T00:00:00Z", resources: [`${RULE_ARN_PREFIX}ExampleRule`] };
-    await Promise.all([event(), { key1: "value1" }, null, sample, sample].map((one) => invoke(handler, one)));
-    for (const _ of [1, 2]) expect(await invoke(handler, {}, contextFor(30_000, "same-id"))).toBe("ok");
+    const manual = { manual: true };
+    const events = [event(), manual, manual, { ...event(), ...manual }, { ...event(), ...manual }];
+    await Promise.all(events.map((one) => invoke(handler, one)));
+    for (const _ of [1, 2]) expect(await invoke(handler, manual, contextFor(30_000, "same-id"))).toBe("ok");
     expect(counts).toEqual({ runs: 6, peakConcurrency: 1 });
   });
 
@@ -90,6 +91,32 @@ onEveryEngine("withEventBridge", (f) => {
     await expect(handler(event(), contextFor(30_000))).rejects.toThrow("no email");
     expect(await handler(event(), contextFor(30_000))).toBe(3);
   });
+
+  it.each<[string, (context: Context) => void, string, unknown]>([
+    ["succeed(3)", (context) => context.succeed(3), "succeeded", 3],
+    ["done(undefined, 3)", (context) => context.done(undefined, 3), "succeeded", 3],
+    ["succeed({ statusCode: 500 })", (context) => context.succeed({ statusCode: 500 }), "failed", "error"],
+    ["done(error)", (context) => context.done(new Error("no email")), "failed", "error"],
+    ["fail(text)", (context) => context.fail("no email"), "failed", "error"],
+    ["fail()", (context) => context.fail(undefined as never), "failed", "error"],
+  ])(
+    "records the run before the invocation ends if the handler calls context.%s",
+    async (_, end, state, result) => {
+      const handlers: ((event: unknown, context: Context) => Promise<void> | undefined)[] = [
+        (_event, context) => void sleep(1000).then(() => end(context)),
+        async (_event, context) => end(context),
+      ];
+      for (const handler of handlers) {
+        const [job, freeze] = [f.name(), vi.fn()];
+        const context = { ...contextFor(30_000), succeed: freeze, fail: freeze, done: freeze };
+        expect(await withEventBridge(job, handler)(event(), context).catch(() => "error")).toBe(result);
+        expect(await createCron().history(job)).toMatchObject([{ state }]);
+        expect(freeze).not.toHaveBeenCalled();
+        // Lambda ends the invocation with these once the wrapper's promise settles.
+        expect([context.succeed, context.fail]).toEqual([freeze, freeze]);
+      }
+    },
+  );
 
   it("runs once per name if the job name is a function, and rejects an event that yields no valid name", async () => {
     const served: string[] = [];
@@ -146,7 +173,7 @@ onEveryEngine("withEventBridge", (f) => {
       const handler = withEventBridge("report", work, { schedule, timeZone: "Europe/Berlin" });
       for (const minutesAgo of [1, 0, 0])
         expect(await invoke(handler, event(undefined, minutesAgo))).toBe("ok");
-      expect([await invoke(handler, {}), counts.runs]).toEqual(["ok", 3]);
+      expect([await invoke(handler, { manual: true }), counts.runs]).toEqual(["ok", 3]);
     },
   );
 

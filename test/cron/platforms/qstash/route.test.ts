@@ -16,6 +16,7 @@ import { sleep, timedWork } from "../slow-job-stub.ts";
 import { BODY, KEYS, ROUTE_URL, signedRequest } from "./signed-request.ts";
 
 const CRON_SECRET = "0123456789abcdef";
+const QUEUE = { overlap: "queue" } as const;
 type Route = (request: Request) => Promise<Response>;
 
 /** The status that QStash sees. Frameworks turn an error into a 500. */
@@ -43,7 +44,7 @@ onEveryEngine("withQStash", (f) => {
 
   it("processes each message once, one at a time, under the given job name", async () => {
     const { work, counts } = timedWork(1000);
-    const route = withQStash("report", work);
+    const route = withQStash("report", work, QUEUE);
     expect(await Promise.all(["a", "a", "b", "a"].map((id) => send(route, id)))).toEqual([
       200, 200, 200, 200,
     ]);
@@ -58,12 +59,16 @@ onEveryEngine("withQStash", (f) => {
       new Response(null, { status: 201 }),
     ];
     let signal: AbortSignal | undefined;
-    const route = withQStash("report", async (given, second: object) => {
-      expect([given === request, second === params, await given.text()]).toEqual([true, true, BODY]);
-      expect(given.run).toMatchObject({ job: "report", occurrence: "msg_1", attempt: 1 });
-      signal = given.run.signal;
-      return response;
-    });
+    const route = withQStash(
+      "report",
+      async (given, second: object) => {
+        expect([given === request, second === params, await given.text()]).toEqual([true, true, BODY]);
+        expect(given.run).toMatchObject({ job: "report", occurrence: "msg_1", attempt: 1 });
+        signal = given.run.signal;
+        return response;
+      },
+      QUEUE,
+    );
     expect(await route(request, params)).toBe(response);
     // A streaming response may still be using the signal.
     expect(signal?.aborted).toBe(false);
@@ -71,7 +76,7 @@ onEveryEngine("withQStash", (f) => {
 
   it("runs the handler for every request without a message ID, under the same lock as messages", async () => {
     const { work, counts } = timedWork(1000);
-    const route = withQStash("report", work);
+    const route = withQStash("report", work, QUEUE);
     const manual = () => new Request(ROUTE_URL, { headers: { authorization: `Bearer ${CRON_SECRET}` } });
     const requests = [await signedRequest("msg_1"), await signedRequest(undefined), manual(), manual()];
     await Promise.all(requests.map((request) => route(request)));
@@ -82,7 +87,7 @@ onEveryEngine("withQStash", (f) => {
     "runs the handler again on redelivery if it returned status %i",
     async (status) => {
       const handler = vi.fn().mockReturnValueOnce(new Response(null, { status }));
-      const route = withQStash("report", handler);
+      const route = withQStash("report", handler, QUEUE);
       expect([await send(route, "a"), await send(route, "a"), await send(route, "a")]).toEqual([
         status,
         200,
@@ -99,21 +104,21 @@ onEveryEngine("withQStash", (f) => {
     ["a 404 response", new Response(null, { status: 404 })],
   ])("rethrows %s from the handler and runs the handler again on redelivery", async (_, thrown) => {
     const handler = vi.fn().mockRejectedValueOnce(thrown);
-    const route = withQStash("report", handler);
+    const route = withQStash("report", handler, QUEUE);
     await expect(route(await signedRequest("a"))).rejects.toBe(thrown);
     expect([await send(route, "a"), handler.mock.calls.length]).toEqual([200, 2]);
   });
 
   it("makes one attempt per delivery and stops running the handler at the attempts limit", async () => {
     const handler = vi.fn().mockRejectedValue(new Error("no email"));
-    const route = withQStash("report", handler, { attempts: 2 });
+    const route = withQStash("report", handler, { ...QUEUE, attempts: 2 });
     for (const calls of [1, 2, 2])
       expect([await send(route, "a"), handler.mock.calls.length]).toEqual([500, calls]);
   });
 
   it("returns 503 if the store is down before the handler runs, but 200 if it goes down afterward", async () => {
     const handler = vi.fn(() => void dropRequests());
-    const route = withQStash("report", handler);
+    const route = withQStash("report", handler, QUEUE);
     dropRequests();
     expect([await send(route, "a"), handler.mock.calls.length]).toEqual([503, 0]);
     f.gateway.faults.clear();
@@ -123,7 +128,7 @@ onEveryEngine("withQStash", (f) => {
   it("takes the job name from a function, which it calls only for verified requests", async () => {
     const jobs: string[] = [];
     const name = vi.fn((request: Request) => new URL(request.url).searchParams.get("job"));
-    const route = withQStash<Request, [env: object]>(name, ({ run }, _env) => void jobs.push(run.job));
+    const route = withQStash<Request, [env: object]>(name, ({ run }, _env) => void jobs.push(run.job), QUEUE);
     const statuses = [(await route(new Request(ROUTE_URL), {})).status];
     expect(name).not.toHaveBeenCalled();
     for (const query of ["?job=a", "?job=b", "?job=a", ""])
@@ -137,6 +142,7 @@ onEveryEngine("withQStash", (f) => {
     const handler = vi.fn();
     const seen: Request[] = [];
     const route = withQStash("report", (_request, _env: { STORE: Store }, _ctx: object) => handler(), {
+      ...QUEUE,
       store: (request, { STORE }) => {
         seen.push(request);
         return STORE;
@@ -153,7 +159,7 @@ onEveryEngine("withQStash", (f) => {
 
   it("returns 500 instead of using the default database if a store function returns no store", async () => {
     const handler = vi.fn();
-    const route = withQStash("report", handler, { store: () => undefined as never });
+    const route = withQStash("report", handler, { ...QUEUE, store: () => undefined as never });
     expect([await send(route, "a"), handler.mock.calls.length]).toEqual([500, 0]);
   });
 
@@ -162,7 +168,11 @@ onEveryEngine("withQStash", (f) => {
     async (kind) => {
       vi.unstubAllEnvs();
       const store = memoryStore();
-      const route = withQStash("report", vi.fn(), { env, store: kind === "a store" ? store : () => store });
+      const route = withQStash("report", vi.fn(), {
+        ...QUEUE,
+        env,
+        store: kind === "a store" ? store : () => store,
+      });
       expect(await send(route, "a")).toBe(200);
       expect((await createCron({ store }).status()).jobs).toMatchObject([{ job: "report" }]);
     },
@@ -173,17 +183,19 @@ onEveryEngine("withQStash", (f) => {
     const store = () => {
       throw error;
     };
-    await expect(withQStash("report", handler, { store })(await signedRequest("a"))).rejects.toBe(error);
+    await expect(withQStash("report", handler, { ...QUEUE, store })(await signedRequest("a"))).rejects.toBe(
+      error,
+    );
     expect(handler).not.toHaveBeenCalled();
   });
 
   it("treats a callable store object as a store instead of calling it", async () => {
     const store = Object.assign(vi.fn(), memoryStore());
-    expect(await send(withQStash("report", vi.fn(), { store }), "a")).toBe(200);
+    expect(await send(withQStash("report", vi.fn(), { ...QUEUE, store }), "a")).toBe(200);
     expect(store).not.toHaveBeenCalled();
   });
 
-  it.each<QStashOptions>([{}, { waitMs: 100 }, { lockAtMostForMs: 2 * MINUTE_MS }])(
+  it.each<Partial<QStashOptions>>([{}, { waitMs: 100 }, { lockAtMostForMs: 2 * MINUTE_MS }])(
     "aborts run.signal about 1 second before Vercel's deadline with options %j",
     async (options) => {
       const deadline = new Date(Date.now() + MINUTE_MS);
@@ -191,18 +203,37 @@ onEveryEngine("withQStash", (f) => {
         get: () => ({ deadline: deadline.toISOString() }),
       });
       await send(
-        withQStash("report", ({ run }) => once(run.signal, "abort"), options),
+        withQStash("report", ({ run }) => once(run.signal, "abort"), { ...QUEUE, ...options }),
         "a",
       );
       expect((deadline.getTime() - Date.now()) / 1000).toBeCloseTo(1, 0);
     },
   );
 
+  it.each(["with", "without"])(
+    "accepts a lockAtLeastForMs of two hours %s a Vercel deadline",
+    async (kind) => {
+      const deadline = new Date(Date.now() + 5 * MINUTE_MS).toISOString();
+      if (kind === "with")
+        vi.stubGlobal(Symbol.for("@vercel/request-context"), { get: () => ({ deadline }) });
+      const handler = vi.fn();
+      const route = withQStash("report", handler, { overlap: "skip", lockAtLeastForMs: 120 * MINUTE_MS });
+      expect(await send(route, "a")).toBe(200);
+      const { headers } = await route(await signedRequest("b"));
+      expect(Number(headers.get("retry-after"))).toBeGreaterThan(119 * 60);
+      expect(handler).toHaveBeenCalledOnce();
+    },
+  );
+
   describe("while the job is already running", () => {
-    async function whileRunning(ms: number, options: QStashOptions, act: (route: Route) => Promise<void>) {
+    async function whileRunning(
+      ms: number,
+      options: Partial<QStashOptions>,
+      act: (route: Route) => Promise<void>,
+    ) {
       const started = Promise.withResolvers<void>();
       const work = vi.fn().mockImplementationOnce(() => Promise.all([started.resolve(), sleep(ms)]));
-      const route = withQStash("report", work, options);
+      const route = withQStash("report", work, { ...QUEUE, ...options });
       const first = send(route, "first");
       await started.promise;
       await act(route);
@@ -245,7 +276,7 @@ onEveryEngine("withQStash", (f) => {
     } as const;
     const recipe: Route = async (request) =>
       answerFor(await createCron().run({ ...fromQStash(request, "report"), ...terms }, work));
-    const route = withQStash("scd_1", work, { schedule: "0 3 * * *" });
+    const route = withQStash("scd_1", work, { ...QUEUE, schedule: "0 3 * * *" });
     const statuses = [
       await send(recipe, "a"),
       await send(route, "a"),
@@ -259,7 +290,7 @@ onEveryEngine("withQStash", (f) => {
     const handler = vi.fn(async (c: Context & { run: { occurrence: string } }) =>
       c.text(`${c.run.occurrence} ${(await c.req.json()).to}`),
     );
-    const route = withQStash<Context>("report", handler);
+    const route = withQStash<Context>("report", handler, QUEUE);
     beforeEach(() => void handler.mockClear());
 
     it.each([false, true])(
@@ -287,10 +318,14 @@ onEveryEngine("withQStash", (f) => {
       async (kind) => {
         const statuses = [500, 404, 201];
         const respond = () => new Response(null, { status: statuses.shift() ?? 418 });
-        const wrapped = withQStash<Context, [next: () => Promise<void>]>("report", async (c, next) => {
-          if (kind === "middleware") await next();
-          else c.res = respond();
-        });
+        const wrapped = withQStash<Context, [next: () => Promise<void>]>(
+          "report",
+          async (c, next) => {
+            if (kind === "middleware") await next();
+            else c.res = respond();
+          },
+          QUEUE,
+        );
         const app = new Hono().use(wrapped).post("/api/report", respond);
         for (const status of [500, 404, 201, 200])
           expect((await app.fetch(await signedRequest("a"))).status).toBe(status);
@@ -299,7 +334,7 @@ onEveryEngine("withQStash", (f) => {
 
     it("passes the context to a store function", async () => {
       const STORE = memoryStore();
-      const handler = withQStash<Context>("report", vi.fn(), { store: (c) => c.env.STORE });
+      const handler = withQStash<Context>("report", vi.fn(), { ...QUEUE, store: (c) => c.env.STORE });
       const response = await new Hono()
         .post("/api/report", handler)
         .fetch(await signedRequest("a"), { STORE });
@@ -317,7 +352,7 @@ onEveryEngine("withQStash", (f) => {
   });
 
   it("throws a descriptive error if the body was already read or the argument isn't a Request", async () => {
-    const route = withQStash("report", vi.fn());
+    const route = withQStash("report", vi.fn(), QUEUE);
     const request = await signedRequest("a");
     await request.text();
     await expect(route(request)).rejects.toThrow("already read");
@@ -325,9 +360,22 @@ onEveryEngine("withQStash", (f) => {
   });
 });
 
-it.each([{ backoff: { firstMs: 1 } }, { url: 1 }, { onMissed() {} }, { overlap: "wait" }, { force: true }])(
-  "withQStash throws at creation for the invalid option %o",
+it.each([
+  { backoff: { firstMs: 1 } },
+  { url: 1 },
+  { onMissed() {} },
+  { overlap: "wait" },
+  { force: true },
+  { lockAtLeastForMs: 86_400_001 },
+])("withQStash throws at creation for the invalid option %o", (options) => {
+  expect(() => withQStash("report", () => {}, { ...QUEUE, ...options } as never)).toThrow(
+    Object.keys(options).join(),
+  );
+});
+
+it.each([undefined, {}, { overlap: undefined }])(
+  "withQStash requires overlap if its options are %o",
   (options) => {
-    expect(() => withQStash("report", () => {}, options as never)).toThrow(Object.keys(options).join());
+    expect(() => withQStash("report", () => {}, options as never)).toThrow(/needs overlap.*"allow".*"queue"/);
   },
 );

@@ -27,9 +27,13 @@ beforeEach(() => {
 });
 afterEach(() => void vi.useRealTimers().unstubAllEnvs().restoreAllMocks());
 
-async function isAccepted(request: Request, options: QStashOptions = {}): Promise<boolean> {
+async function isAccepted(request: Request, options: Partial<QStashOptions> = {}): Promise<boolean> {
   const handler = vi.fn();
-  const { status } = await withQStash("report", handler, { store: memoryStore(), ...options })(request);
+  const { status } = await withQStash("report", handler, {
+    store: memoryStore(),
+    overlap: "queue",
+    ...options,
+  })(request);
   expect([status, handler.mock.calls.length]).toEqual(status === 200 ? [200, 1] : [401, 0]);
   return status === 200;
 }

@@ -17,10 +17,11 @@ const delivered = (signed: string, seen: string): Promise<Request> =>
   signedRequest("msg_1", { url: `http://localhost${seen}`, claims: { sub: ORIGIN + signed } });
 
 /** Returns the status, followed by the job and occurrence if the handler ran. */
-async function send(signed: string, seen: string, options: QStashOptions = {}): Promise<unknown[]> {
+async function send(signed: string, seen: string, options: Partial<QStashOptions> = {}): Promise<unknown[]> {
   const ran: string[] = [];
   const route = withQStash("report", ({ run }) => void ran.push(run.job, run.occurrence), {
     store: memoryStore(),
+    overlap: "queue",
     ...options,
   });
   return [(await route(await delivered(signed, seen))).status, ...ran];
@@ -165,7 +166,7 @@ it.each<[string, (job: string) => string, (job: string) => string]>([
       const route = withQStash(
         (request) => new URL(request.url).searchParams.get("job"),
         ({ run }) => void ran.push(run.job),
-        { store: memoryStore() },
+        { store: memoryStore(), overlap: "queue" },
       );
       const [a = "", b = ""] = jobs.map(encodeURIComponent);
       // Every message has the same ID, so only the job name can tell them apart.

@@ -183,7 +183,7 @@ onEveryEngine("wrapping an existing cron route", (f) => {
 
   it("treats a backup trigger with the same schedule name and expression as the scheduled run", async () => {
     const fn = vi.fn();
-    const route = vercelCron(f.name(), fn, options());
+    const route = vercelCron(f.name(), fn, { ...options(), timeZone: "UTC" });
     const backup = { "x-vercel-schedule-name": "nightly", "x-vercel-schedule-expression": NIGHTLY };
     await route(delivery({ ...backup, "x-vercel-schedule-scheduled-at": new Date().toISOString() }));
     await sleepUntil(Date.now() + 30 * MINUTE_MS);
@@ -194,6 +194,19 @@ onEveryEngine("wrapping an existing cron route", (f) => {
     await route(delivery(backup));
     expect(fn).toHaveBeenCalledTimes(2);
   });
+
+  it.each(["x-vercel-schedule-expression", "x-vercel-cron-schedule"])(
+    "rejects a named schedule's backup trigger with %s unless timeZone is set",
+    async (header) => {
+      const fn = vi.fn();
+      const backup = () => delivery({ "x-vercel-schedule-name": "nightly", [header]: NIGHTLY });
+      const rejected = await vercelCron(f.name(), fn, options())(backup());
+      expect([rejected.status, await rejected.text()]).toEqual([500, expect.stringContaining("timeZone")]);
+      expect(fn).not.toHaveBeenCalled();
+      await vercelCron(f.name(), fn, { ...options(), timeZone: "Europe/Berlin" })(backup());
+      expect(fn).toHaveBeenCalledOnce();
+    },
+  );
 
   it("cron.run treats a returned 503 response as a failure, and answerFor returns that response", async () => {
     const { cron } = cronClient(f);

@@ -149,9 +149,9 @@ function createJobHandler(job: string, fn: AnyJobFunction, options: AnyOptions =
     const client = { ...storeOptions, env: env as object, host: "cloudflare", waitUntil };
     const outcome = await handleInvocation(
       { client, run, origin: { maxWaitRequests: MAX_WAIT_REQUESTS } },
-      (scheduledRun) =>
-        runAndAwaitBackgroundWork(ctx, (trackedCtx) =>
-          fn.call(this, mergeRunWithController(scheduledRun, trigger), env, trackedCtx),
+      (scheduledRun, awaitStream) =>
+        runAndAwaitBackgroundWork(ctx, async (trackedCtx) =>
+          awaitStream(await fn.call(this, mergeRunWithController(scheduledRun, trigger), env, trackedCtx)),
         ),
     );
     requireDone(outcome);

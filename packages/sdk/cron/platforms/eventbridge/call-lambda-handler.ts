@@ -1,6 +1,7 @@
 import { onAbort } from "../../../core/abort-signals.ts";
 import { invalid } from "../../../core/errors.ts";
 import type { WithRun } from "../attach-run-property.ts";
+import { overrideMethods } from "../override-methods.ts";
 
 /** Accepts the `Handler` type of `@types/aws-lambda`. */
 export type LambdaHandler<Event, Context, Result> = (
@@ -22,9 +23,12 @@ export async function callHandler<Event, Context, Result>(
   context: WithRun<Context>,
 ): Promise<Result | undefined> {
   const result = await new Promise<Result | undefined>((resolve, reject) => {
-    const returnValue = handler(event, context, (error, callbackResult) =>
-      error ? reject(error) : resolve(callbackResult),
-    );
+    const done = (error?: unknown, value?: Result) => (error ? reject(error) : resolve(value));
+    const fail = (error?: unknown) => reject(error ?? new Error("the handler called context.fail()."));
+    // Up to Node.js 22, these methods end the invocation, and Lambda would freeze it before the run is recorded.
+    const handlerContext =
+      "succeed" in context ? overrideMethods(context, { succeed: resolve, fail, done }) : context;
+    const returnValue = handler(event, handlerContext, done);
     if (typeof returnValue?.then === "function") returnValue.then(resolve, reject);
     else onAbort(context.run.signal, () => reject(handlerUnfinishedError()));
   });

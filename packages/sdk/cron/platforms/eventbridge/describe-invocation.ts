@@ -1,12 +1,19 @@
+import { invalid } from "../../../core/errors.ts";
 import type { DeliveryOrigin } from "../../job/delivery-origin.ts";
 import { parseTime } from "../../schedule/iso-time.ts";
 import { shortenTriggerName } from "../shorten-trigger-name.ts";
-import {
-  describeInvalidTime,
-  EVENT_INPUT_ADVICE,
-  NO_TIME_PROBLEM,
-  readEvent,
-} from "./identify-occurrence.ts";
+import { describeSource } from "./describe-source.ts";
+import { describeInvalidTime, EVENT_INPUT_ADVICE, readEvent } from "./identify-occurrence.ts";
+
+/** The part of Lambda's `context` that `withEventBridge` needs. */
+export interface LambdaContext {
+  /** Identifies a manual run, and stays the same when Lambda retries it. */
+  readonly awsRequestId: string;
+  /** Tells a duplicate from a delivery to another account or function. */
+  readonly invokedFunctionArn?: string;
+  /** The time until the function times out. */
+  getRemainingTimeInMillis(): number;
+}
 
 interface Invocation {
   readonly occurrence: string;
@@ -18,32 +25,31 @@ interface Invocation {
  * The occurrence matches the one from `fromEventBridge`, so `withEventBridge` and code that passes
  * `fromEventBridge(event)` to `cron.run` recognize each other's runs. Each rule counts as a separate trigger, so two
  * rules that fire at the same time both run.
+ *
+ * @throws HoldfastError `invalid-argument` if the event has no scheduled time and isn't a manual run.
  */
 export async function describeInvocation(
   job: string,
   event: unknown,
-  requestId: string | undefined,
+  { awsRequestId, invokedFunctionArn }: LambdaContext,
 ): Promise<Invocation> {
+  // Lambda keeps the request ID when it retries, so its retries are the same occurrence.
+  if (Object(event).manual === true)
+    return { occurrence: `by hand ${awsRequestId || crypto.randomUUID()}`, origin: {} };
   const parsedEvent = readEvent(event);
-  // Treat an event dated 1970 as a manual run. That's the date of the sample event in the Lambda console and the SAM
-  // CLI.
-  const identityOrProblem =
-    "occurrence" in parsedEvent && Date.parse(parsedEvent.occurrence) === 0 ? NO_TIME_PROBLEM : parsedEvent;
-  if ("cause" in identityOrProblem) {
-    // Warn, because this may be a scheduled run: a target with a constant input looks exactly like a console test.
-    console.warn(
-      `holdfast: treating this invocation of ${job} as a manual run, because ${identityOrProblem.cause}. ` +
-        `A duplicate trigger would rerun the job. ${identityOrProblem.fix}`,
+  // A target with a constant input looks exactly like a console test, and running it would run its duplicates too.
+  if ("cause" in parsedEvent)
+    throw invalid(
+      `withEventBridge can't identify this run of ${job}, because ${parsedEvent.cause}. ${parsedEvent.fix} ` +
+        'To run the job manually, send the event {"manual": true}.',
     );
-    // Lambda keeps the request ID when it retries, so its retries are the same occurrence.
-    return { occurrence: `by hand ${requestId || crypto.randomUUID()}`, origin: {} };
-  }
-  const { occurrence } = identityOrProblem;
+  const { occurrence } = parsedEvent;
   const scheduledAt = parseTime(occurrence);
   if (scheduledAt === undefined)
     console.warn(
       `holdfast: identifying this invocation of ${job} by an ID, because ${describeInvalidTime(occurrence)}. ` +
         `Later events with the same value are skipped as duplicates. ${EVENT_INPUT_ADVICE}`,
     );
-  return { occurrence, scheduledAt, origin: { trigger: await shortenTriggerName(identityOrProblem.job) } };
+  const source = describeSource(event as object, invokedFunctionArn);
+  return { occurrence, scheduledAt, origin: { trigger: await shortenTriggerName(parsedEvent.job), source } };
 }

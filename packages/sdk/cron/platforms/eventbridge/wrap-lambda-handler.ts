@@ -9,7 +9,7 @@ import { type CronHandlerOptions, createInvocationHandler } from "../create-invo
 import { findJobName, type JobName } from "../job-name.ts";
 import { requireDone, resultIfAny } from "../outcome-to-http-response.ts";
 import { callHandler, type LambdaHandler } from "./call-lambda-handler.ts";
-import { describeInvocation } from "./describe-invocation.ts";
+import { describeInvocation, type LambdaContext } from "./describe-invocation.ts";
 import type { ScheduledEvent } from "./identify-occurrence.ts";
 import { msUntilNextRateRun } from "./rate-expression.ts";
 
@@ -18,29 +18,27 @@ const DEFAULT_TIME_LIMIT_MS = 900_000;
 /** Time reserved for returning the result. If the function timed out, Lambda would retry work that's already done. */
 const RETURN_MARGIN_MS = 500;
 
-/** The part of Lambda's `context` that `withEventBridge` needs. */
-export interface LambdaContext {
-  /** Identifies a manual run, and stays the same when Lambda retries it. */
-  readonly awsRequestId: string;
-  /** The time until the function times out. */
-  getRemainingTimeInMillis(): number;
-}
+export type { LambdaContext };
 
 /**
  * Wraps a Lambda handler to run it once per scheduled time of each EventBridge rule or schedule that invokes it, one
  * run at a time. Does no I/O until it's invoked.
  *
  * The handler gets its usual arguments. The run is available as `context.run`, and its `signal` aborts just before the
- * function times out. A duplicate returns the stored result. An event without a scheduled time, such as a console test,
- * is a manual run, which shares the job's lock.
+ * function times out. A duplicate returns the stored result. An event with `manual: true` is a manual run, which shares
+ * the job's lock. Any other event without a scheduled time fails with `invalid-argument` before the handler starts.
  *
- * The handler must return a promise or call its callback, so declare a synchronous handler `async`. Otherwise, there's
- * no way to tell whether its work has finished, and the invocation fails just before the timeout.
+ * The handler must return a promise, call its callback, or call `context.succeed`, `fail`, or `done`, so declare a
+ * synchronous handler `async`. Otherwise, there's no way to tell whether its work has finished, and the invocation
+ * fails just before the timeout.
  *
  * The invocation fails, so that Lambda retries it, if the handler throws, stops early for its signal, or returns a
- * failure, such as a `statusCode` of 400 or higher. It also fails if the database is unavailable, or if another run holds the lock for
- * more than half of the remaining time or until `schedule` next fires. With `overlap: "skip"`, an invocation that finds
- * another occurrence running returns `undefined` instead.
+ * failure, such as a `statusCode` of 400 or higher. It also fails if the database is unavailable, or if another run
+ * holds the lock for more than half of the remaining time or until `schedule` next fires. With `overlap: "skip"`, an
+ * invocation that finds another occurrence running returns `undefined` instead.
+ *
+ * If another function or a target with a different input has claimed the run, the invocation fails with `kind-mismatch`
+ * instead of being skipped. It does the same for another account, unless you set a namespace.
  *
  * @param job - The job's name. Give each function its own. If one rule invokes the function with different inputs, or
  *   many schedules invoke it at once, pass a function of the handler's arguments that returns a name for each. The
@@ -89,11 +87,7 @@ export function withEventBridge<
         'withEventBridge\'s job name function returned no name, or one built from "undefined" or "null". Check that ' +
           "the event has the expected fields.",
       );
-    const { occurrence, origin, scheduledAt } = await describeInvocation(
-      jobName,
-      event,
-      context.awsRequestId,
-    );
+    const { occurrence, origin, scheduledAt } = await describeInvocation(jobName, event, context);
     const reportedTimeLimit = {
       ms: context.getRemainingTimeInMillis(),
       settingName: "the function's timeout",
@@ -115,8 +109,10 @@ export function withEventBridge<
     };
     try {
       return (await new Promise<unknown>((resolve, reject) => {
-        const outcomePromise = handleInvocation(invocation, async (run) => {
-          const result = await callHandler(handler, event, attachRunProperty(context, run));
+        const outcomePromise = handleInvocation(invocation, async (run, awaitStream) => {
+          const result = await awaitStream(
+            await callHandler(handler, event, attachRunProperty(context, run)),
+          );
           // Resolve before the success is recorded, because recording may take longer than Lambda has left. The
           // `finally` block waits for it while there's time.
           if (!findFailure(result) && !hasStoppedEarly(result, run.signal)) resolve(result);

@@ -1,14 +1,17 @@
 import { invalid } from "../../../core/errors.ts";
+import type { CloudflareContext } from "../cloudflare/await-wait-until-promises.ts";
 
 /** The part of Hono's `Context` that `withQStash` needs. */
 export interface HonoContext {
   readonly req: { readonly raw: Request; arrayBuffer(): Promise<ArrayBuffer> };
 }
 
-/** A Worker's bindings, and the function that keeps it alive after the response. */
+/** A Worker's bindings, and the context that keeps it alive after the response. */
 interface WorkerContext {
   readonly env: object;
-  waitUntil(promise: Promise<unknown>): void;
+  readonly ctx: CloudflareContext;
+  /** Set if the handler reads `ctx` from Hono's `c.executionCtx`. */
+  readonly honoContext?: object;
 }
 
 export interface IncomingRequest {
@@ -61,7 +64,7 @@ function copyBody(request: Request): Promise<ArrayBuffer> {
 
 function findWorkerContext(env: unknown, ctx: unknown): WorkerContext | undefined {
   if (typeof Object(ctx).waitUntil !== "function") return undefined;
-  return { env: env as object, waitUntil: (promise) => (ctx as WorkerContext).waitUntil(promise) };
+  return { env: env as object, ctx: ctx as CloudflareContext };
 }
 
 function findHonoWorkerContext(c: {
@@ -69,7 +72,8 @@ function findHonoWorkerContext(c: {
   readonly executionCtx?: unknown;
 }): WorkerContext | undefined {
   try {
-    return findWorkerContext(c.env, c.executionCtx);
+    const worker = findWorkerContext(c.env, c.executionCtx);
+    return worker && { ...worker, honoContext: c };
   } catch {
     // Hono's `executionCtx` getter throws outside a Worker.
     return undefined;

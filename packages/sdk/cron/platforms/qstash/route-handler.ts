@@ -1,72 +1,49 @@
-import { invalid } from "../../../core/errors.ts";
 import { processEnv, readVariable } from "../../../core/platform-and-env.ts";
-import type { Store } from "../../../core/store/store.ts";
-import { checkObject } from "../../../core/validate-arguments.ts";
-import { MINUTE_MS } from "../../../runs/limits-and-validation.ts";
+import { DAY_MS, MINUTE_MS } from "../../../runs/limits-and-validation.ts";
 import type { NotInferred } from "../../../runs/no-infer.ts";
 import { isResponse } from "../../../runs/results/classify-response.ts";
 import { FailedResponse } from "../../../runs/results/detect-failure.ts";
 import { asRedirectOr404 } from "../../../runs/results/thrown-redirect-or-404.ts";
 import { attachRunProperty, type WithRun } from "../attach-run-property.ts";
-import { type CronHandlerOptions, createInvocationHandler } from "../create-invocation-handler.ts";
+import { createInvocationHandler } from "../create-invocation-handler.ts";
 import { findJobName, type JobName, missingNameResponse } from "../job-name.ts";
 import { answerFor, holdfastErrorResponse } from "../outcome-to-http-response.ts";
 import { findVercelTimeLimit } from "../vercel-deadline.ts";
 import { hasValidSecret, readSecrets } from "../verify-cron-secret.ts";
+import { awaitWorkerBackgroundWork } from "./await-background-work.ts";
 import { type HonoContext, type IncomingRequest, readIncomingRequest } from "./incoming-request.ts";
 import { withRetryDelay } from "./retry-after.ts";
+import {
+  checkOptions,
+  isStoreFunction,
+  type QStashOptions,
+  type QStashRouteOptions,
+} from "./route-options.ts";
 import { findSignatureProblem } from "./verify-signature.ts";
+
+export type { QStashOptions };
 
 /** The shortest default time limit, and the longest that a message's retries expect another run to take. */
 const USUAL_RUN_MS = 1_800_000;
 /** A free Worker gets 50 subrequests, and waiting must leave most of them to the handler. */
 const MAX_WORKER_WAIT_REQUESTS = 9;
 
-/** Options for `withQStash`. There's no `backoff`, because QStash handles retries. */
-export interface QStashOptions extends Omit<CronHandlerOptions, "backoff"> {
-  /**
-   * The exact URL that QStash calls, including its query. Set it if a rewrite changes the path, or to check the host
-   * and path prefix too. Default: the request's URL, ignoring the origin, a removed path prefix, a trailing slash, the
-   * query's order, and path parameters added to the query.
-   */
-  readonly url?: string | undefined;
-  /**
-   * The object to read the database's variables and `HOLDFAST_NAMESPACE` from. It replaces the default, so it must
-   * include the database's variables. The signing keys and `CRON_SECRET` are read from it first, and then from the
-   * default. With `store`, only those secrets are read from it. Default: the Worker's `env`, or the process's
-   * environment variables.
-   */
-  readonly env?: object;
-  /**
-   * The maximum number of attempts for a message across all deliveries, including crashes. Each delivery makes one
-   * attempt. 1 to 1,000. Default: no limit.
-   */
-  readonly attempts?: number;
-}
-
-interface QStashRouteOptions<Args extends unknown[]> extends Omit<QStashOptions, "store"> {
-  /**
-   * The store, or a function that takes a verified request's arguments and returns one. Default: `restStore()`, which
-   * reads the standard environment variables.
-   */
-  readonly store?: Store | ((...args: Args) => Store);
-}
-
 /**
- * Wraps a route that QStash calls, so each message is processed once and the job's messages run one at a time. For
- * independent messages, set `overlap: "allow"`. Does no I/O until the route is called.
+ * Wraps a route that QStash calls, so each message is processed once. `overlap` is required, and says whether
+ * the job's messages can run concurrently. Does no I/O until the route is called.
  *
  * The route takes a `Request` or Hono's context. The handler gets the same arguments and can still read the body. The
- * run is available as `request.run` (`c.run` in Hono). In a Worker, the keys and the database come from `env`.
+ * run is available as `request.run` (`c.run` in Hono). In a Worker, the keys and the database come from `env`,
+ * and work passed to `ctx.waitUntil` is part of the run, so the response waits for it.
  *
  * The route returns 401 unless the request is signed with `QSTASH_CURRENT_SIGNING_KEY`, `QSTASH_NEXT_SIGNING_KEY`, or
  * their regional variants, or has `CRON_SECRET` as its bearer token. A request without a message ID is a manual run,
  * which shares the job's lock unless `overlap` is `"allow"`.
  *
  * The run fails if the handler throws, or returns a non-2xx response or another failure such as an `Error`. QStash's
- * retry then runs it again. The handler's response or error reaches the framework unchanged. For duplicates, and if the handler doesn't return a
- * `Response`, the route responds like {@link answerFor}. A message waits up to a minute for another run, and then gets
- * a 503 whose `Retry-After` grows with each retry.
+ * retry then runs it again. The handler's response or error reaches the framework unchanged, once the response's body
+ * has ended. For duplicates, and if the handler doesn't return a `Response`, the route responds like {@link answerFor}.
+ * A message waits up to a minute for another run, and then gets a 503 whose `Retry-After` grows with each retry.
  *
  * @param job - The job's name. Give each route its own. If a route serves multiple jobs, pass a function of the
  *   handler's arguments, which is called after the request is verified. If it returns no name, or one built from
@@ -78,24 +55,27 @@ interface QStashRouteOptions<Args extends unknown[]> extends Omit<QStashOptions,
  * ```ts
  * export const POST = withQStash("report", async (request) => {
  *   return Response.json(await sendReport(request.run.signal));
- * });
+ * }, { overlap: "queue" });
  * ```
  */
 export function withQStash<Input extends Request | HonoContext = Request, Rest extends unknown[] = []>(
   job: JobName<[request: Input, ...rest: NotInferred<Rest>]>,
   handler: (request: WithRun<Input>, ...rest: Rest) => unknown,
-  options: QStashRouteOptions<[request: NotInferred<Input>, ...rest: NotInferred<Rest>]> = {},
+  options: QStashRouteOptions<[request: NotInferred<Input>, ...rest: NotInferred<Rest>]>,
 ): (request: Input, ...rest: Rest) => Promise<Response> {
+  const commonOptions = checkOptions(options as QStashRouteOptions<never>);
+  // These options can't exceed the time limit, so they raise its minimum.
+  const longestMs = Math.max(USUAL_RUN_MS, Number(options.lockAtLeastForMs) || 0, Number(options.ttlMs) || 0);
   const platformSettings = {
     maker: "withQStash",
     enforcesTimeLimit: true,
-    run: { lockAtMostForMs: USUAL_RUN_MS },
+    run: { lockAtMostForMs: Math.min(Math.ceil(longestMs), DAY_MS) },
   };
   const handleInvocation = createInvocationHandler(
     platformSettings,
     typeof job === "function" ? "any" : job,
     handler,
-    checkOptions(options as QStashRouteOptions<never>),
+    commonOptions,
   );
 
   return async (requestOrContext, ...rest) => {
@@ -113,7 +93,7 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
       client: {
         host: "qstash",
         ...storeOptions,
-        ...(worker && { env: worker.env, waitUntil: worker.waitUntil }),
+        ...(worker && { env: worker.env, waitUntil: (work: Promise<unknown>) => worker.ctx.waitUntil(work) }),
       },
       run: {
         job: jobName,
@@ -128,12 +108,11 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
       reportedTimeLimit,
     };
     let handlerPromise: Promise<unknown> | undefined;
-    const pendingOutcome = handleInvocation(invocation, (run) => {
-      handlerPromise = (async () =>
-        pickHandlerResult(
-          await handler(attachRunProperty(requestOrContext, run), ...rest),
-          incomingRequest,
-        ))();
+    const pendingOutcome = handleInvocation(invocation, (run, awaitStream) => {
+      handlerPromise = awaitWorkerBackgroundWork(incomingRequest, rest, async (handlerRest) => {
+        const returnValue = await handler(attachRunProperty(requestOrContext, run), ...handlerRest);
+        return awaitStream(pickHandlerResult(returnValue, incomingRequest));
+      });
       return requireSuccess(handlerPromise);
     });
     const response = await pendingOutcome.then(
@@ -144,24 +123,6 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
     const result = await handlerPromise;
     return isResponse(result) ? result : response;
   };
-}
-
-function isStoreFunction(store: unknown): store is (...args: never) => Store {
-  return typeof store === "function" && !("run" in store);
-}
-
-function checkOptions(options: QStashRouteOptions<never>): CronHandlerOptions {
-  checkObject(options, "withQStash option");
-  const { url, ...commonOptions } = options as QStashOptions & CronHandlerOptions;
-  if (url !== undefined && (typeof url !== "string" || url === ""))
-    throw invalid("url must be the URL that QStash calls, such as https://app.example/api/report.");
-  if (commonOptions.backoff !== undefined)
-    throw invalid("withQStash doesn't support backoff. Configure retries in QStash instead.");
-  if (commonOptions.onMissed && !commonOptions.schedule)
-    throw invalid("onMissed needs a schedule: pass one, such as 0 2 * * *.");
-  // With a store function, `env` only supplies the signing keys and `CRON_SECRET`, which `authorize` reads.
-  const { store, env: _env, ...optionsWithoutStore } = commonOptions;
-  return isStoreFunction(store) ? optionsWithoutStore : commonOptions;
 }
 
 /** The reason for a 401 is only logged, because the caller could be anyone. */

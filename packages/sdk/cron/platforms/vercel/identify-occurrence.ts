@@ -1,7 +1,10 @@
 import { invalid } from "../../../core/errors.ts";
+import { processEnv, readVariable } from "../../../core/platform-and-env.ts";
 import { HOUR_MS, MINUTE_MS } from "../../../runs/limits-and-validation.ts";
 import type { CronRunOptions } from "../../job/run-options.ts";
+import { RUN_SOURCE } from "../../job/run-source.ts";
 import { parseStoredSchedule, timesBetween } from "../../schedule/parse-schedule.ts";
+import { describeSource } from "./describe-source.ts";
 
 /** The `handleSchedule` argument in `@vercel/schedules`, and the payload of a schedule's queue message. */
 export interface VercelRun {
@@ -35,6 +38,9 @@ const AT_MOST_DAILY_PATTERN = /^(\d+) +\d+ /;
  * The job name includes the schedule's namespace, as in `tenant-a/digest`. Keep the namespace, or only one tenant's job
  * will run.
  *
+ * `cron.run` fails with `kind-mismatch` instead of skipping a run that another Vercel environment has claimed. It does
+ * the same for another project, unless you set a namespace.
+ *
  * @param run - The request, or the `handleSchedule` argument.
  * @throws HoldfastError `invalid-argument` if the schedule's name or time is missing.
  * @example
@@ -47,12 +53,18 @@ const AT_MOST_DAILY_PATTERN = /^(\d+) +\d+ /;
 export function fromVercel(run: VercelRun): VercelOccurrence & { readonly job: string };
 export function fromVercel(run: { readonly headers: Headers } | VercelRun): VercelOccurrence;
 export function fromVercel(run: { readonly headers: Headers } | VercelRun): VercelOccurrence {
-  if (!("headers" in run)) return optionsFromScheduledRun(run);
-  const { headers } = run;
+  const source = describeSource((name) => readVariable(processEnv(), name));
+  const options = "headers" in run ? optionsFromHeaders(run.headers) : optionsFromScheduledRun(run);
+  return { ...options, ...(source && { [RUN_SOURCE]: source }) };
+}
+
+function optionsFromHeaders(headers: Headers): VercelOccurrence {
   const firedBy = headers.get("x-vercel-cron-schedule");
   const scheduledRun = readScheduledRun(headers);
   if (scheduledRun) return { ...optionsFromScheduledRun(scheduledRun), ...(firedBy && { firedBy }) };
-  return firedBy ? optionsFromCronJob(firedBy) : {};
+  if (!firedBy) return {};
+  // Older cron jobs always run in UTC, but a named schedule can have its own time zone.
+  return { ...optionsFromCronJob(firedBy), ...(!readScheduleName(headers) && { timeZone: "UTC" }) };
 }
 
 /** How late any of Vercel's schedulers may start a job with this expression. */
@@ -91,8 +103,7 @@ function optionsFromScheduledRun({ name, namespace, executionId, scheduledAt }: 
 }
 
 function optionsFromCronJob(firedBy: string): VercelOccurrence {
-  // Older cron jobs always run in UTC.
-  const baseOptions = { schedule: firedBy, firedBy, timeZone: "UTC" };
+  const baseOptions = { schedule: firedBy, firedBy };
   const [, minute] = AT_MOST_DAILY_PATTERN.exec(firedBy) ?? [];
   // A daily job may start at any time in its scheduled hour, so `skewMs` allows a start before the scheduled minute.
   if (minute !== undefined)

@@ -2,11 +2,9 @@ import type { DeliveryOrigin } from "../../job/delivery-origin.ts";
 import type { CronRunOptions } from "../../job/run-options.ts";
 import { manualOccurrence } from "../../schedule/occurrence.ts";
 import { shortenTriggerName } from "../shorten-trigger-name.ts";
+import { describeSource, type ReadVariable, readEnvironment } from "./describe-source.ts";
 import { findLongestDelayMs, fromVercel, readScheduleName } from "./identify-occurrence.ts";
 import type { WebRequest } from "./request-adapter.ts";
-
-/** Returns an environment variable, or "" if it isn't set. */
-export type ReadVariable = (name: string) => string;
 
 /** @param schedule - The `schedule` option. */
 export async function describeInvocation(
@@ -23,7 +21,10 @@ export async function describeInvocation(
     ...triggerOptions,
     job: qualifyJobName(job, readEnv),
   };
-  return { run, origin: { trigger: await getTriggerName(request, secrets) } };
+  return {
+    run,
+    origin: { trigger: await getTriggerName(request, secrets), source: describeSource(readEnv) },
+  };
 }
 
 function runOptionsIfNoOccurrence(
@@ -32,9 +33,9 @@ function runOptionsIfNoOccurrence(
 ): Partial<CronRunOptions> {
   if (triggerOptions.occurrence !== undefined) return {};
   // The request has only an expression, so it's from a backup trigger or an older cron job. It will be attributed to
-  // that expression's latest scheduled time.
+  // that expression's latest scheduled time. A schedule can have its own time zone, so only the app can provide that.
   if (triggerOptions.firedBy !== undefined)
-    return { timeZone: "UTC", missedAfterMs: findLongestDelayMs(triggerOptions.firedBy) };
+    return { missedAfterMs: findLongestDelayMs(triggerOptions.firedBy) };
   // This is a manual run. Set `missedAfterMs` anyway, in case it's the job's first run. Otherwise, Vercel's normal
   // delay would mark the next scheduled run as `missed`.
   return { occurrence: manualOccurrence(Date.now()), missedAfterMs: findLongestDelayMs(schedule) };
@@ -70,7 +71,7 @@ function encodeQueryText(text: string): string {
 
 /** Previews run schedules too, and with the same database and job name, they would claim production's runs. */
 function qualifyJobName(job: string, readEnv: ReadVariable): string {
-  const environment = readEnv("VERCEL_TARGET_ENV") || readEnv("VERCEL_ENV") || "production";
+  const environment = readEnvironment(readEnv) || "production";
   if (environment === "production") return job;
   const branch = readEnv("VERCEL_GIT_COMMIT_REF");
   return branch ? `${job}@${environment}/${branch}` : `${job}@${environment}`;
