@@ -173,7 +173,7 @@ onEveryEngine("the status of a job", (f) => {
     const job = f.name();
     const { cron } = cronClient(f);
     async function settingAfter(options: Partial<CronRunOptions>) {
-      await cron.run({ job, schedule: HOURLY, force: true, ...options }, () => 1);
+      await cron.run({ job, schedule: HOURLY, timeZone: "UTC", force: true, ...options }, () => 1);
       return (await historyOf(job)).missedAfterMs;
     }
     expect(await settingAfter({ missedAfterMs: 5000 })).toBe(5000);

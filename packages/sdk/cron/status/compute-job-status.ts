@@ -20,13 +20,17 @@ export interface JobStatus {
   /** If the job is overdue, the first scheduled time with no successful run, or else when its long run started. */
   readonly overdueSince: Date | null;
   /**
-   * The latest run's state, or `missed` if no run started at the latest scheduled time. A run whose process was killed
-   * becomes `abandoned` once its lock ends. `null` if unknown.
+   * The latest run's state, or `missed` if no run started at the latest scheduled time. A successful backfill of an
+   * earlier time doesn't hide a failure. A run whose process was killed becomes `abandoned` once its lock ends. `null`
+   * if unknown.
    */
   readonly state: "running" | "succeeded" | "failed" | "abandoned" | "missed" | null;
+  /** The occurrence that `state` describes, or `null` if unknown. */
+  readonly occurrence: string | null;
   /**
    * The latest error since the last success, even if later runs are in progress, missed, or abandoned. A crash with no
-   * other error is reported as "a run was cut off". It's `null` exactly when no run has failed since that success.
+   * other error is reported as "a run was cut off". It's `null` exactly when no run has failed since that success. A
+   * backfill of an earlier time doesn't count as that success. If `state` is `failed`, this is that occurrence's error.
    */
   readonly error: string | null;
 }
@@ -45,6 +49,10 @@ export function jobStatus(history: JobHistory & { readonly job: string }): JobSt
   const longRun = runs.find((run) => run.overdue);
   const isLate =
     lastDueAt !== undefined && firstUnsuccessfulAt !== undefined && firstUnsuccessfulAt <= lastDueAt;
+  const backfilledOver = findFailureBeforeBackfill(history);
+  const currentRun = latestRun?.state === "succeeded" ? (backfilledOver ?? latestRun) : latestRun;
+  const stateRun = isLate ? findDueRun(history, lastDueAt) : currentRun;
+  const stateWithoutRun = isLate ? "missed" : runState;
   return {
     job,
     schedule,
@@ -54,20 +62,34 @@ export function jobStatus(history: JobHistory & { readonly job: string }): JobSt
     nextAt: toDate(parsedSchedule?.after(now)),
     overdue: isLate || longRun !== undefined,
     overdueSince: toDate(isLate ? firstUnsuccessfulAt : longRun?.startedAt),
-    state: isLate ? stateOfDueTime(history, lastDueAt) : runState,
-    error: findError(history),
+    state: stateRun ? effectiveRunState(stateRun, now) : stateWithoutRun,
+    occurrence: stateRun?.occurrence ?? (isLate ? new Date(lastDueAt).toISOString() : null),
+    error:
+      (stateRun?.state === "failed" && stateRun.error) ||
+      (findError(history) ?? (backfilledOver ? describeFailures([backfilledOver]) : null)),
   };
 }
 
 /** The job's latest run isn't enough, because it may be a rerun of an earlier scheduled time. */
-function stateOfDueTime({ runs, now }: JobHistory, lastDueAt: number): JobStatus["state"] {
-  const dueRun = runs.find(
+function findDueRun({ runs, now }: JobHistory, lastDueAt: number): RunRecord | undefined {
+  return runs.find(
     (historyRun) =>
       hasStarted(historyRun) &&
       effectiveRunTime(historyRun) >= lastDueAt &&
       hasPlausibleTime(historyRun, now),
   );
-  return dueRun ? effectiveRunState(dueRun, now) : "missed";
+}
+
+/** Returns the latest failed or abandoned run whose scheduled time is after that of every success. */
+function findFailureBeforeBackfill(history: JobHistory): RunRecord | undefined {
+  const { runs, now } = history;
+  const successCutoffTime = findSuccessCutoff(history) ?? Number.POSITIVE_INFINITY;
+  return runs.find(
+    (run) =>
+      (run.scheduledAt ?? 0) > successCutoffTime &&
+      hasPlausibleTime(run, now) &&
+      (run.state === "failed" || run.state === "abandoned"),
+  );
 }
 
 function hasPlausibleTime(run: RunRecord, now: number): boolean {
@@ -131,7 +153,10 @@ function findError({ runs, lastSucceededAt, lastFailedAt, lastError, now }: JobH
     // History order breaks ties within a millisecond.
     return run.state !== "succeeded" && (failedAt > succeededAt || (failedAt === succeededAt && i === 0));
   });
-  if (!hasRecordedFailure && failures.length === 0) return null;
+  return hasRecordedFailure || failures.length > 0 ? describeFailures(failures) : null;
+}
+
+function describeFailures(failures: readonly RunRecord[]): string {
   const fallbackMessage =
     failures[0]?.state === "failed" ? "a run failed without an error" : "a run was cut off";
   return failures.find(({ error }) => error)?.error ?? fallbackMessage;

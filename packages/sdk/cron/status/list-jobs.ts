@@ -1,6 +1,7 @@
 import { invalid } from "../../core/errors.ts";
 import { checkKnown } from "../../core/validate-arguments.ts";
 import type { RunsClientContext } from "../../runs/client-context.ts";
+import type { JobHistory } from "../../runs/commands/task-commands.ts";
 import { checkJob, checkText, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
 import { type JobStatus, jobStatus } from "./compute-job-status.ts";
 import { RECENT_RUN_COUNT } from "./lateness-rules.ts";
@@ -30,7 +31,24 @@ export async function listJobs(
   if (cursor !== undefined && cursor !== null && !/^[\d.]{1,64}$/.test(cursor))
     throw invalid("cursor must be the one returned with the previous page.");
   const page = await commands.jobs({ prefix, cursor: cursor ?? "0", limit: RECENT_RUN_COUNT }, {});
-  return { jobs: page.jobs.map(jobStatus), cursor: page.cursor === "0" ? null : page.cursor };
+  const histories = await Promise.all(
+    page.jobs.map(async (history) =>
+      mayHideFailure(history)
+        ? {
+            job: history.job,
+            ...(await commands.history({ job: history.job, limit: TASK_LIMITS.runs.max }, {})),
+          }
+        : history,
+    ),
+  );
+  return { jobs: histories.map(jobStatus), cursor: page.cursor === "0" ? null : page.cursor };
+}
+
+/** Whether a long backfill may have pushed an unresolved failure out of the recent runs. */
+function mayHideFailure({ runs, lastFailedAt, lastSucceededAt, succeededUntil }: JobHistory): boolean {
+  const failedAt = lastFailedAt ?? 0;
+  const isBackfilled = (succeededUntil ?? failedAt) < failedAt && failedAt <= (lastSucceededAt ?? 0);
+  return isBackfilled && runs.length >= RECENT_RUN_COUNT;
 }
 
 export async function removeJob({ commands }: RunsClientContext, name: string): Promise<boolean> {

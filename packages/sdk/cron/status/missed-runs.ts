@@ -14,12 +14,13 @@ import {
   timesBetween,
 } from "../schedule/parse-schedule.ts";
 import { allowedDelayMs, effectiveRunTime, indicatesSuccess } from "./lateness-rules.ts";
+import { omitForgottenTimes } from "./omit-forgotten-times.ts";
 
 /** A scheduled time with no successful run. */
 export interface Missed {
   readonly occurrence: string;
   readonly scheduledAt: Date;
-  /** `never` means no run started, or its record has expired. */
+  /** `never` means no run started. */
   readonly state: "never" | "failed" | "abandoned";
 }
 
@@ -32,11 +33,16 @@ export interface MissedOptions {
   /** Same as in `cron.run`. */
   readonly dialect?: ScheduleDialect;
   /**
-   * Start of the period to check, at most 1,000 scheduled times ago. A successful run is reported as `never` once
-   * `keepForMs` has passed and it's no longer among the job's latest 200 deliveries. A run identified by an ID is
-   * found only among those deliveries, regardless of `keepForMs`.
+   * Start of the period to check, at most 1,000 scheduled times ago. The check goes back only as far as the job's
+   * latest 200 deliveries or its occurrence records, whichever is further. If IDs identify the runs, only those
+   * deliveries count.
    */
   readonly since: Date;
+  /**
+   * The job's `keepForMs`, if it sets one. Range: 1,000 to 31,622,400,000 ms. Default: same as in `cron.run`, or 7 days
+   * if the job has no recorded schedule.
+   */
+  readonly keepForMs?: number;
   /**
    * How late a run can be before it's considered missed. Range: 0 to 86,400,000 ms. Default: same as for job status.
    */
@@ -53,16 +59,19 @@ export async function listMissedRuns(
   options: MissedOptions,
 ): Promise<readonly Missed[]> {
   const job = checkJob(name);
-  const knownOptions = ["schedule", "timeZone", "dialect", "since", "graceMs"];
+  const knownOptions = ["schedule", "timeZone", "dialect", "since", "graceMs", "keepForMs"];
   const {
     schedule: expression,
     since,
     graceMs,
+    keepForMs,
     ...scheduleOptions
   } = checkKnown(options, knownOptions, "missed option");
   if (!(since instanceof Date) || Number.isNaN(since.getTime()))
     throw invalid('"since" must be a valid Date.');
   if (graceMs !== undefined) checkMs("graceMs", graceMs, 0, DAY_MS);
+  if (keepForMs !== undefined)
+    checkMs("keepForMs", keepForMs, TASK_LIMITS.keepForMs.min, TASK_LIMITS.keepForMs.max);
   const schedule = parseSchedule(expression, scheduleOptions);
   const now = clientContext.clock.wall();
   const scheduledTimes = timesBetween(
@@ -78,10 +87,22 @@ export async function listMissedRuns(
   const history = await readWholeHistory(clientContext, job);
   const dueCutoffTime = now - (graceMs ?? allowedDelayMs(history, schedule));
   const dueTimes = scheduledTimes.filter((scheduledTime) => scheduledTime <= dueCutoffTime);
-  return findMissedRuns(
-    await readOccurrenceRecords(clientContext, job, dueTimes),
-    groupByScheduledTime(history.runs, schedule),
-  );
+  const records = await readOccurrenceRecords(clientContext, job, dueTimes);
+  const candidates = findMissedRuns(records, groupByScheduledTime(history.runs, schedule));
+  const missedRuns = await omitForgottenTimes(candidates, {
+    history,
+    schedule,
+    keepForMs,
+    records: [...records.values()],
+    readRecords: async (times) => [...(await readOccurrenceRecords(clientContext, job, times)).values()],
+  });
+  // An empty list would say that a job is healthy when it may never have fired.
+  if (history.runs.length === 0 && missedRuns.length === 0 && candidates.length > 0)
+    throw invalid(
+      `the job ${JSON.stringify(job)} has no history, so it either never ran at these times or has forgotten them. ` +
+        'Pass a later "since", or set keepForMs to how long the job keeps its records.',
+    );
+  return missedRuns;
 }
 
 export function readWholeHistory(

@@ -144,7 +144,7 @@ async function readJobsByName(context: TenantContext, names: readonly string[]):
 }
 
 function toJobSnapshot(foundJob: DecodedJob): JobSnapshot {
-  const { job, overdue, lastSucceededAt, nextAt, state, error } = jobStatus(foundJob);
+  const { job, overdue, lastSucceededAt, nextAt, state, occurrence, error } = jobStatus(foundJob);
   const latestRun = foundJob.runs.find((run) => run.state !== "skipped") ?? foundJob.runs[0];
   const isInfrequent =
     nextAt !== null && nextAt.getTime() - (latestRun?.startedAt ?? 0) > INFREQUENT_INTERVAL_MS;
@@ -156,7 +156,7 @@ function toJobSnapshot(foundJob: DecodedJob): JobSnapshot {
     job,
     state,
     overdue,
-    occurrence: latestRun?.occurrence ?? null,
+    occurrence: (state === "missed" ? null : occurrence) ?? latestRun?.occurrence ?? null,
     startedAt: latestRun?.startedAt ?? null,
     lastSucceededAt: lastSucceededAt?.getTime() ?? null,
     error,

@@ -90,7 +90,7 @@ function NoResults({ isFiltered, first: isFirstPage, page }: NoResultsProps) {
         <pre class="example">
           <code>
             {"const cron = createCron({ store }); // from holdfast/cron\n"}
-            {'await cron.run({ job: "nightly", schedule: "0 2 * * *" }, () => work());'}
+            {'await cron.run({ job: "nightly", schedule: "0 2 * * *", timeZone: "UTC" }, () => work());'}
           </code>
         </pre>
       </div>
