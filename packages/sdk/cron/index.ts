@@ -44,3 +44,4 @@ export type { ScheduleDialect } from "./schedule/parse-expression.ts";
 export { type JobStatus, jobStatus } from "./status/compute-job-status.ts";
 export type { StatusOptions, StatusPage } from "./status/list-jobs.ts";
 export { type Missed, type MissedOptions, missedTimes } from "./status/missed-runs.ts";
+export { type StepOptions, type StepRun, step } from "./step/step.ts";

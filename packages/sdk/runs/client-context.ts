@@ -98,6 +98,10 @@ export interface RunsClientContext<Commands = CronCommands> {
   readonly background: (work: Promise<unknown>) => void;
   /** Tracks the calls in progress and their leases for `close()`. */
   readonly open: InFlightRuns;
+  /** What this client was created from, so a job's steps can use the same database. */
+  readonly settings:
+    | { readonly store: Store; readonly options: StoreContextOptions }
+    | { readonly backend: CronBackend; readonly options: CronClientOptions };
 }
 
 /** Omits job commands, which would pull the schedule parser into the bundle. */
@@ -130,8 +134,9 @@ export function createStoreContext<Commands extends TaskCommands>(
     throw invalid(`${apiName}: if you set "locks", set "store" to the store it uses.`);
   const namespace = chooseNamespace(store, namespaceOption);
   const commands = namespace.bind((namespaceName) => createCommands(store, namespaceName, locks));
+  const settings = { store, options };
   if (locks !== undefined)
-    return { ...createContext(apiName, { commands, locks }, clientOptions), namespace };
+    return { ...createContext(apiName, { commands, locks }, clientOptions), namespace, settings };
   const { host: _, ...lockOptions } = clientOptions;
   const mutexes = createTaskMutexes(apiName, { store, namespace: namespaceOption, ...lockOptions });
   const inspect = async (lockName: string) => {
@@ -147,6 +152,7 @@ export function createStoreContext<Commands extends TaskCommands>(
   return {
     ...clientContext,
     namespace,
+    settings,
     database: { store, namespace, locks: mutexes, emit: createEmitter(clientOptions.onEvent) },
   };
 }
@@ -157,7 +163,8 @@ export function createBackendContext(
   options: CronClientOptions,
 ): RunsClientContext {
   checkKnown(backend, ["commands", "locks"], "backend option");
-  return createContext(apiName, backend, checkKnown(options, CLIENT_OPTIONS, `${apiName} option`));
+  const clientOptions = checkKnown(options, CLIENT_OPTIONS, `${apiName} option`);
+  return { ...createContext(apiName, backend, clientOptions), settings: { backend, options } };
 }
 
 function createContext<Commands>(
@@ -165,7 +172,7 @@ function createContext<Commands>(
   { commands, locks }: Pick<RunsClientContext<Commands>, "commands" | "locks">,
   { host, onEvent, waitUntil, clock = systemClock }: CronClientOptions,
   ownedLocksClient?: Closable,
-): RunsClientContext<Commands> {
+): Omit<RunsClientContext<Commands>, "settings"> {
   checkClock(clock);
   checkFunction("onEvent", onEvent);
   checkFunction("waitUntil", waitUntil);

@@ -6,6 +6,7 @@ import type { Json } from "../core/index.ts";
 /** The metadata of a job's lease. */
 export type JobLeaseMetadata = {
   readonly occurrence: string;
+  readonly fingerprint?: string;
   readonly overdueAfterMs?: number;
 };
 

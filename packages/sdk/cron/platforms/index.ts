@@ -1,3 +1,4 @@
+export { step } from "../step/step.ts";
 export type { CloudflareContext } from "./cloudflare/await-wait-until-promises.ts";
 export { type CloudflareTrigger, fromCloudflare } from "./cloudflare/identify-occurrence.ts";
 export { type CloudflareJob, cloudflareCron } from "./cloudflare/scheduled-handler.ts";

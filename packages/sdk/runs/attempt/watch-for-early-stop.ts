@@ -2,10 +2,21 @@
 // apart. Listeners and reads of `reason` don't count, because a `fetch` that finished long ago still has both.
 
 const seenAborts = /* @__PURE__ */ new WeakSet<AbortSignal>();
+const signalsWithSkippedWork = /* @__PURE__ */ new WeakSet<AbortSignal>();
 
-/** Whether a function saw that its run's signal had aborted, and then returned nothing. */
+/** Whether a function saw that its run had aborted. Takes the run's signal or its lease's. */
+export function hasSeenAbort(signal: AbortSignal): boolean {
+  return seenAborts.has(signal);
+}
+
+/** Notes that an abort kept part of a run from finishing, although its function didn't check this signal. */
+export function noteSkippedWork(runSignal: AbortSignal): void {
+  signalsWithSkippedWork.add(runSignal);
+}
+
+/** Whether a function stopped for its run's signal, and then returned nothing. */
 export function hasStoppedEarly(result: unknown, runSignal: AbortSignal): boolean {
-  return result === undefined && seenAborts.has(runSignal);
+  return result === undefined && (seenAborts.has(runSignal) || signalsWithSkippedWork.has(runSignal));
 }
 
 /** Notes when a check of either signal finds it aborted. Both must come from `guardSignal`. */
@@ -16,7 +27,7 @@ export function watchForEarlyStop(runSignal: AbortSignal, leaseSignal: AbortSign
     if (!readAborted) continue;
     const get = (): boolean => {
       const isAborted: boolean = readAborted();
-      if (isAborted) seenAborts.add(runSignal);
+      if (isAborted) seenAborts.add(runSignal).add(leaseSignal);
       return isAborted;
     };
     Object.defineProperty(signal, "aborted", { get });

@@ -1,0 +1,49 @@
+import { onAbort } from "../../core/abort-signals.ts";
+import { isResponse } from "../../runs/results/classify-response.ts";
+import { cloneAndRetain } from "../../runs/results/clone-request-or-response.ts";
+
+/** The body waits in memory until the run ends, and a Worker has only 128 MB. */
+const MAX_BUFFERED_MIB = 16;
+
+/**
+ * Waits for a returned response's body to end, because a job can do its work while it streams. Returns `result`, whose
+ * body is then buffered, or a copy without a body if that's too large.
+ *
+ * @param signal - Cancels the body.
+ * @throws The stream's error.
+ */
+export async function awaitResponseBody<T>(result: T, signal?: AbortSignal): Promise<T> {
+  if (!isResponse(result) || !isUnreadStream(result)) return result;
+  // Read a clone, because a framework may send the original instead of what the run returns.
+  const reader = (cloneAndRetain<Response>(result).body as ReadableStream<Uint8Array>).getReader();
+  // Not awaited, because canceling one branch of a cloned body doesn't settle until the other one ends.
+  const cancel = (stream: { cancel(): Promise<void> } | null) => void stream?.cancel().catch(() => {});
+  const cancelBoth = () => [reader, result.body].forEach(cancel);
+  if (signal?.aborted) cancelBoth();
+  const stopListening = onAbort(signal, cancelBoth);
+  let bytesLeft = MAX_BUFFERED_MIB * 1024 * 1024;
+  try {
+    for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+      if (bytesLeft < 0) continue;
+      bytesLeft -= chunk.value.length;
+      // Keep reading the clone. Failing the run would repeat its work on every retry.
+      if (bytesLeft < 0) cancel(result.body);
+    }
+  } finally {
+    stopListening();
+  }
+  return bytesLeft < 0 ? (withoutBody(result) as T) : result;
+}
+
+/** A library's response, such as node-fetch's, has another kind of stream. */
+function isUnreadStream({ body, bodyUsed }: Response): boolean {
+  return !bodyUsed && typeof body?.getReader === "function" && !body.locked;
+}
+
+function withoutBody(response: Response): Response {
+  console.warn(`holdfast: dropped the body of a job's response, because it's over ${MAX_BUFFERED_MIB} MiB.`);
+  const { status, statusText } = response;
+  const headers = new Headers(response.headers);
+  for (const name of ["content-length", "content-encoding"]) headers.delete(name);
+  return new Response(null, { status, statusText, headers });
+}

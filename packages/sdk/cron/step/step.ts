@@ -1,0 +1,132 @@
+import { onAbort } from "../../core/abort-signals.ts";
+import { invalid } from "../../core/errors.ts";
+import { isAbortedByClose } from "../../core/lease/lease-state.ts";
+import { checkKnown, checkMs } from "../../core/validate-arguments.ts";
+import type { OnceOptions } from "../../once/options.ts";
+import type { OnceOutcome, OnceRun } from "../../once/outcome-types.ts";
+import { hasSeenAbort, noteSkippedWork } from "../../runs/attempt/watch-for-early-stop.ts";
+import { checkText, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
+import { FailedResponse, findFailure } from "../../runs/results/detect-failure.ts";
+import type { Run } from "../job/handle-delivery.ts";
+import { createStepClient } from "./create-step-client.ts";
+import { deriveIdempotencyKey } from "./derive-idempotency-key.ts";
+import { STEP_SCOPE, type StepScope, type WithStepScope } from "./step-scope.ts";
+
+/** The argument passed to a step's function. */
+export interface StepRun {
+  /** Aborts when the job's signal does, or when the step loses its own lock. */
+  readonly signal: AbortSignal;
+  /** Whether a crash or lost lease interrupted an earlier attempt, which may have done some or all of this step. */
+  readonly interrupted: boolean;
+  /**
+   * A UUID to send to a payment provider or another API that deduplicates requests. It depends only on the namespace,
+   * job, occurrence, and step name, so every attempt gets the same one.
+   */
+  readonly idempotencyKey: string;
+}
+
+/** Options for `step`. */
+export interface StepOptions {
+  /**
+   * How long to remember that the step finished. After that, a rerun of the occurrence repeats it. Range: 1,000 to
+   * 31,622,400,000 ms. Default: the maximum, 366 days.
+   */
+  readonly keepForMs?: number;
+}
+
+/**
+ * Runs one step of a job once per occurrence, so a retry resumes where the job stopped. Returns the function's result,
+ * which is copied and stored as with `once`. If the result can't be stored, the step is still finished, and later
+ * attempts get `undefined`.
+ *
+ * The step uses the job's store, namespace, time limit, and shutdown. If an earlier attempt still holds the step, as
+ * after a crash, this call waits for it. A step takes about two requests, which don't count toward `maxRequests`.
+ *
+ * @param run - The run that `cron.run` or a platform wrapper passed to the job.
+ * @param name - Identifies the step within its job. In a loop, include the item's ID. The step's `once` key is
+ * `job:occurrence:name`, which can have up to 400 UTF-16 code units.
+ * @throws The error that the function threw or returned. If it returned a failed response or `{ data: null, error }`,
+ * the error's `cause` has that value as `response`.
+ * @throws The reason from `run.signal`, if it aborted before the step started, or the step saw that and returned nothing.
+ * @throws HoldfastError `invalid-argument` for invalid arguments, or `unavailable` if the store doesn't respond. In
+ * these cases, the function didn't run.
+ * @example
+ * ```ts
+ * await cron.run({ job: "billing", schedule: "0 2 1 * *", timeZone: "UTC" }, async (run) => {
+ *   await step(run, "charge", ({ idempotencyKey, signal }) =>
+ *     fetch(url, { method: "POST", headers: { "idempotency-key": idempotencyKey }, signal }),
+ *   );
+ * });
+ * ```
+ */
+export async function step<T>(
+  run: Run,
+  name: string,
+  fn: (step: StepRun) => T | Promise<T>,
+  options: StepOptions = {},
+): Promise<T> {
+  const scope = (run as WithStepScope | undefined)?.[STEP_SCOPE]?.();
+  if (!scope || typeof fn !== "function")
+    throw invalid(
+      "step needs the run that Holdfast passed to the job, a name, and a function: step(run, name, fn).",
+    );
+  const { keepForMs = TASK_LIMITS.keepForMs.max } = checkKnown(options, ["keepForMs"], "step option");
+  checkMs("keepForMs", keepForMs, TASK_LIMITS.keepForMs.min, TASK_LIMITS.keepForMs.max);
+  const key = `${run.job}:${run.occurrence}:${checkText("name", name, TASK_LIMITS.keyLength)}`;
+  const idempotencyKey = await deriveIdempotencyKey(scope.context.namespace?.current(), key);
+
+  async function runStep({ signal, interrupted }: OnceRun): Promise<T> {
+    const result = await fn({ signal, interrupted, idempotencyKey });
+    const failure = findFailure(result);
+    // A wrapper would send a `FailedResponse` to the scheduler as the job's own response.
+    if (failure instanceof FailedResponse)
+      throw new Error(`the step ${JSON.stringify(name)} failed: ${failure.message}`, { cause: failure });
+    if (failure) throw failure;
+    // `once` only watches the step's own signal, but the function can also see the job's.
+    if (result === undefined && hasSeenAbort(run.signal)) noteSkippedWork(signal);
+    return result;
+  }
+
+  const outcome = await runWithinJob(scope, run.signal, key, runStep, keepForMs);
+  if (outcome.resultDropped === undefined) return outcome.result;
+  console.warn(`holdfast: retries get undefined from the step ${key}, because ${outcome.resultDropped}.`);
+  return outcome.outcome === "ran" ? outcome.result : (undefined as T);
+}
+
+/** Checks `reason` and gives `once` its own signal, because a read of `aborted` counts as the app seeing the abort. */
+async function runWithinJob<T>(
+  scope: StepScope,
+  jobSignal: AbortSignal,
+  key: string,
+  fn: (run: OnceRun) => Promise<T>,
+  keepForMs: number,
+): Promise<OnceOutcome<T>> {
+  const once = createStepClient(scope.context);
+  const controller = new AbortController();
+  const stopListening = onAbort(jobSignal, () => {
+    controller.abort(jobSignal.reason);
+    // Release the step's lock along with the job's, even if the function hangs.
+    if (isAbortedByClose(jobSignal)) scope.context.background(once.close({ until: controller.signal }));
+  });
+  try {
+    if (jobSignal.reason !== undefined) throw jobSignal.reason;
+    return await once(key, fn, { ...inheritLimits(scope), keepForMs, signal: controller.signal });
+  } catch (error) {
+    // The job isn't done, even if it catches this error to go on with its other steps.
+    if (jobSignal.reason !== undefined) noteSkippedWork(jobSignal);
+    throw error;
+  } finally {
+    stopListening();
+  }
+}
+
+function inheritLimits({ context, plan, endsAt }: StepScope): Omit<OnceOptions, "keepForMs"> {
+  const { min, max } = TASK_LIMITS.lockAtMostForMs;
+  const remainingMs = Math.min(Math.max(Math.ceil(endsAt - context.clock.now()), min), max);
+  return {
+    lockAtMostForMs: remainingMs,
+    waitMs: remainingMs,
+    ttlMs: Math.min(plan.ttlMs, remainingMs),
+    graceMs: plan.graceMs,
+  };
+}

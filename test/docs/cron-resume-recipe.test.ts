@@ -1,0 +1,66 @@
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { DAY_MS, MINUTE_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
+import { throwing } from "../cron/client-helpers.ts";
+import { nextMinute, sleepUntil } from "../cron/schedule/virtual-time-helpers.ts";
+import { gate } from "../support/event-order.ts";
+import { onEveryEngine } from "../support/fixture.ts";
+import { loadSample, passTime, useNewNamespace } from "./recipe-helpers.ts";
+
+const [MONTHLY, RECOVERY] = ["0 2 1 * *", "*/15 * * * *"];
+const sample = await loadSample("cron-cloudflare-resume", {
+  "// Charge": "await charge(tenant, idempotencyKey); //",
+});
+
+onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
+  const charge = vi.fn<(tenant: string, key: string) => unknown>();
+  const chargedTenants = () => charge.mock.calls.map(([tenant]) => tenant);
+
+  async function fire(cron: string): Promise<void> {
+    const { default: worker } = await sample({ modules: {}, globals: { charge } });
+    return worker.scheduled({ cron, scheduledTime: Date.now() }, { ...process.env }, { waitUntil() {} });
+  }
+
+  useNewNamespace(f);
+  beforeEach(() =>
+    sleepUntil(
+      nextMinute(Date.now() + DAY_MS, (time) => time.getUTCDate() === 1 && time.getUTCHours() === 2),
+    ),
+  );
+  afterEach(() => void charge.mockReset());
+
+  it("resumes a failed run until it succeeds", async () => {
+    const decline = throwing("declined");
+    charge.mockReturnValueOnce(1).mockImplementationOnce(decline).mockImplementationOnce(decline);
+    await expect(fire(MONTHLY)).rejects.toThrow("declined");
+    await passTime(15 * MINUTE_MS);
+    await expect(fire(RECOVERY)).rejects.toThrow("declined");
+    for (let i = 0; i < 2; i++) await fire(RECOVERY);
+    expect(chargedTenants()).toEqual(["acme", "globex", "globex", "globex"]);
+  });
+
+  it("leaves a live run alone, and resumes it with the same key after it crashes", async () => {
+    const [began, liveFetch] = [gate(), fetch];
+    let isKilled = false;
+    vi.stubGlobal("fetch", (...args: Parameters<typeof fetch>) =>
+      isKilled ? new Promise(() => {}) : liveFetch(...args),
+    );
+    charge.mockReturnValueOnce(1).mockImplementationOnce(() => new Promise(() => began.open()));
+    fire(MONTHLY).catch(() => {});
+    await began.opened;
+    await fire(RECOVERY);
+    expect(chargedTenants()).toEqual(["acme", "globex"]);
+
+    isKilled = true;
+    await passTime(10 * MINUTE_MS);
+    isKilled = false;
+    await fire(RECOVERY);
+    expect(chargedTenants()).toEqual(["acme", "globex", "globex"]);
+    expect(charge.mock.calls[2]).toEqual(charge.mock.calls[1]);
+  });
+
+  it("doesn't start an occurrence that never ran", async () => {
+    await passTime(15 * MINUTE_MS);
+    await fire(RECOVERY);
+    expect(charge).not.toHaveBeenCalled();
+  });
+});
