@@ -204,7 +204,12 @@ export const RECIPES: Readonly<Record<string, RecipeSpec>> = {
   "cron-catch-up": job(asScript, workInAsyncBlock, neverRetries, awaitCatchUp),
   "cron-cloudflare-is-first": job(fireCronTrigger, pollingJob),
   "cron-cloudflare-add-totals": job(fireCronTrigger, edit("0 3 * * *", DAILY_CRON)),
-  "cron-cloudflare-rerun": serialized((app) => app.rerun("first", work, process.env, { waitUntil() {} })),
+  "cron-cloudflare-resume": job(fireCronTrigger, edit("0 2 1 * *", DAILY_CRON), edit('"acme", "globex"', '"acme"'), insertWorkBefore("// Charge")),
+  "cron-cloudflare-rerun": serialized(
+    (app) => app.rerun(scheduledAt().toISOString(), work, process.env, { waitUntil() {} }),
+    // `force` needs an occurrence that's recorded or scheduled.
+    edit('job: "report",', `job: "report", schedule: "${DAILY_CRON}", timeZone: "UTC",`),
+  ),
   "cron-node-nest": job((app) => new app.ReportService().sendReports(), workInAsyncBlock, skipsDuplicates),
   "cron-node-sync": job((app) => app.sync(), workInAsyncBlock, skipsDuplicates, neverRetries, shortDedupe),
   "cron-qstash-hono": once(callHonoApp("/report")),

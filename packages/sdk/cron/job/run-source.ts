@@ -44,10 +44,12 @@ const METADATA_KEY = "holdfastSource";
 export function addSource(metadata: Json, source: RunSource | undefined): Json {
   if (!source) return metadata;
   const json: Json = JSON.parse(JSON.stringify(metadata));
-  const knownFields = Object.entries(source.fields).filter(([, value]) => value);
+  const knownFields = Object.entries(source.fields).flatMap(([name, value]) =>
+    value ? [[name, value] as const] : [],
+  );
   const withSource = {
-    ...(typeof json === "object" && !Array.isArray(json) ? json : { value: json }),
-    [METADATA_KEY]: Object.fromEntries([["platform", source.platform], ...knownFields]),
+    ...(typeof json === "object" && !Array.isArray(json) ? (json as Record<string, Json>) : { value: json }),
+    [METADATA_KEY]: { platform: source.platform, ...Object.fromEntries(knownFields) },
   };
   return JSON.stringify(withSource).length <= MAX_METADATA_LENGTH ? withSource : metadata;
 }
