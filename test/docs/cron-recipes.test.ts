@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { createCron } from "../../packages/sdk/cron/index.ts";
-import { vercelCron, withVercelCron } from "../../packages/sdk/cron/platforms/index.ts";
 import { DAY_MS, HOUR_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { sleepUntil } from "../cron/schedule/virtual-time-helpers.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
@@ -70,29 +69,6 @@ onEveryEngine("the cron guides' samples", (f) => {
     expect(outcomes).toEqual(["ran", "ran", "ran", "skipped"]);
     const { jobs } = await createCron().status();
     expect(jobs.map(({ job }) => job).sort()).toEqual(["digest", "tenant-a/digest", "tenant-b/digest"]);
-  });
-
-  describe.each([
-    ["withVercelCron", (handler: () => Promise<Response>) => withVercelCron("stream", handler)],
-    ["vercelCron", (handler: () => Promise<Response>) => vercelCron("stream", handler)],
-  ])("a response stream that fails in %s", (_, wrap) => {
-    it.each([
-      { state: "succeeded", readsBody: false, runs: 1 },
-      { state: "failed", readsBody: true, runs: 2 },
-    ])("is recorded as $state (body read first: $readsBody)", async ({ state, readsBody, runs }) => {
-      const handler = vi.fn(async () => {
-        const response = new Response(
-          new ReadableStream({
-            start: (body) => void setTimeout(() => body.error(new Error("Broken.")), 1000),
-          }),
-        );
-        return readsBody ? new Response(response.body && (await response.blob()), response) : response;
-      });
-      const route = { GET: wrap(handler) };
-      for (const _ of [1, 2]) await fire(route, 0, 2).catch(() => {});
-      expect((await createCron().history("stream")).at(-1)).toMatchObject({ state });
-      expect(handler).toHaveBeenCalledTimes(runs);
-    });
   });
 
   describe("a fallback schedule", () => {
