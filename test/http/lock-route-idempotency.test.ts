@@ -1,6 +1,7 @@
 import { type Context, type Handler, Hono, type MiddlewareHandler } from "hono";
 import { every } from "hono/combine";
 import { cors } from "hono/cors";
+import { HTTPException } from "hono/http-exception";
 import { timeout } from "hono/timeout";
 import { describe, expect, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
@@ -56,9 +57,35 @@ onEveryEngine("the idempotency key of a request to lockRoute", (fixture) => {
 
   it("isn't needed for HEAD, whose response middleware can still edit", async () => {
     const app = new Hono()
-      .use(cors({ origin: "https://shop.example" }))
+      .use(async (c, next) => {
+        await next();
+        c.res = new Response(c.res.body, c.res);
+      })
       .get("/pay", guard(), createLockedHandler().handler);
     expect((await app.request("/pay", { method: "HEAD" })).status).toBe(201);
+  });
+
+  it("stays used if a handler that outlived a timeout is refused a second lock", async () => {
+    const [timedOut, inner] = [gate(), createLockedHandler()];
+    const outer = createLockedHandler((c) => timedOut.opened.then(() => inner.handler(c, async () => {})));
+    const limit: MiddlewareHandler = async (c, next) => {
+      void next();
+      await vi.waitFor(() => expect(outer.pay).toHaveBeenCalled());
+      return c.text("too slow", 503);
+    };
+    await using _holder = await fixture.client().locks.acquire(inner.name);
+    const send = callerOf(new Hono().post("/pay", guard(), limit, outer.handler).fetch);
+    expect(await send().finally(timedOut.open)).toBe("503 too slow");
+    await expect.poll(send, { timeout: 5000 }).toBe("503 too slow (replayed)");
+    expect(outer.pay).toHaveBeenCalledOnce();
+  });
+
+  it("stays used if the handler throws a 408 that `remember` keeps", async () => {
+    const { pay, handler } = createLockedHandler(() => Promise.reject(new HTTPException(408)));
+    const keepBelow500 = idempotency({ ...options(), remember: ({ status }) => status < 500 });
+    const send = callerOf(new Hono().post("/pay", keepBelow500, handler).fetch);
+    await send();
+    expect([await send(), pay.mock.calls.length]).toEqual(["409 answer-not-kept", 1]);
   });
 
   describe.each<[string, (app: Hono, handler: Handler) => Route]>([

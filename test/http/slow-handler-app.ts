@@ -48,14 +48,19 @@ async function handler(c: Context): Promise<Response> {
 function createRoutes(): Hono {
   const idempotencyOptions = { store, scope: () => "ann", waitMs: 20_000 };
   const name = (c: Context) => c.req.header("idempotency-key") ?? "";
-  return new Hono()
-    .onError((error, c) =>
-      error instanceof HTTPException ? error.getResponse() : c.text(error.message, 500),
-    )
-    .post("/key/timeoutMs", idempotency({ ...idempotencyOptions, timeoutMs: TIMEOUT_MS }), handler)
-    .post("/key/timeout", idempotency(idempotencyOptions), timeout(TIMEOUT_MS), handler)
-    .post("/lock/timeoutMs", lockRoute(name, { store, timeoutMs: TIMEOUT_MS }, handler))
-    .post("/lock/timeout", timeout(TIMEOUT_MS), lockRoute(name, { store }, handler));
+  return (
+    new Hono()
+      // On @hono/node-server, a late `streamText()` throws if the body that was sent was a stream.
+      .onError(async (error, c) =>
+        error instanceof HTTPException
+          ? c.text(await error.getResponse().text(), error.status)
+          : c.text(error.message, 500),
+      )
+      .post("/key/timeoutMs", idempotency({ ...idempotencyOptions, timeoutMs: TIMEOUT_MS }), handler)
+      .post("/key/timeout", idempotency(idempotencyOptions), timeout(TIMEOUT_MS), handler)
+      .post("/lock/timeoutMs", lockRoute(name, { store, timeoutMs: TIMEOUT_MS }, handler))
+      .post("/lock/timeout", timeout(TIMEOUT_MS), lockRoute(name, { store }, handler))
+  );
 }
 
 export default createRoutes().route("/mounted", createRoutes());

@@ -46,7 +46,8 @@ describe.each([
   );
 
   it.each([
-    [200, "long JSON"],
+    [200, "short JSON"],
+    [409, "a JSON stream that stopped before its first row"],
     [409, "a CSV stream that stopped after its header"],
   ])("idempotent gives a retry %i after a disconnect if the response is %s", async (status, kind) => {
     const { send, readLine } = await serve("idempotent");

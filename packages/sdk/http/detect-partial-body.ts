@@ -1,7 +1,4 @@
 import { cloneAndRetain } from "../runs/results/clone-request-or-response.ts";
-import { type Bytes, readBodyUpTo } from "./body-streams.ts";
-
-type Body = ReadableStream<Bytes>;
 
 // A stream's producer often stops when the client leaves, and then closes the stream normally. The body looks complete,
 // so after a disconnect, only a body that was made from a string or bytes can be trusted.
@@ -14,31 +11,18 @@ export function watchForPartialBody(response: Response, signal: AbortSignal): ()
   return async () => mayBePartial;
 }
 
-/** No larger body is ever stored. */
-const MAX_INSPECTED_BYTES = 524_288;
-
-async function isWrittenInPieces(body: Body, headers: Headers): Promise<boolean> {
-  // Cancel the clone in the end, or it would buffer everything that's read from the original.
-  const cancel = (stream: Pick<Body, "cancel">) => void stream.cancel().catch(() => {});
-  // Node and workerd turn a string or bytes into a byte stream.
-  if (isByteStream(new Response("text").body as Body)) {
-    const isFixed = isByteStream(body);
-    cancel(body);
-    return !isFixed;
-  }
-  // Bun and Deno don't. There, trust JSON that parses, and a page or plain text that comes in one piece.
-  const type = headers.get("content-type") ?? "text/plain";
-  if (/\bjson\b/i.test(type)) {
-    const json = await readBodyUpTo(body, MAX_INSPECTED_BYTES);
-    if ("whole" in json) JSON.parse(new TextDecoder().decode(json.whole));
-    else cancel(json.longer);
-    return !("whole" in json);
-  }
+async function isWrittenInPieces(body: ReadableStream, headers: Headers): Promise<boolean> {
+  const isFixed = isByteStream(body);
   const reader = body.getReader();
   try {
-    return !/^text\/(plain|html)\b/i.test(type) || (await reader.read()).done || !(await reader.read()).done;
+    // Node and workerd turn a string or bytes into a byte stream.
+    if (isByteStream(new Response("text").body as ReadableStream)) return !isFixed;
+    // Bun and Deno don't. There, trust only the usual types of string, and only in one piece.
+    const isUsualType = /\bjson\b|^text\/(plain|html)\b/i.test(headers.get("content-type") ?? "text/plain");
+    return !isUsualType || (await reader.read()).done || !(await reader.read()).done;
   } finally {
-    cancel(reader);
+    // Cancel the clone, or it would buffer everything that's read from the original.
+    reader.cancel().catch(() => {});
   }
 }
 

@@ -83,6 +83,12 @@ export function waitForInnerHandler(
     innerHandlers.push(handlerResult.catch(() => {}));
 }
 
+/** Call it once the response is known. A refusal after that comes from a handler that has outlived a timeout. */
+export function innerHandlersSettled(keyClaim: GrantedKeyClaim): Promise<unknown> {
+  if (keyClaim.innerWork === "started") keyClaim.innerWork = "finished";
+  return Promise.all(keyClaim.innerHandlers);
+}
+
 /** A response is stored if any of the claim's wrappers would store it. */
 export function rulesOf({ rememberFns }: GrantedKeyClaim): { readonly remember: ShouldStoreResponse } {
   return {

@@ -9,6 +9,7 @@ import {
   type Claim,
   endKeyClaim,
   type GrantedKeyClaim,
+  innerHandlersSettled,
   release,
   rulesOf,
 } from "./idempotency-key-claim.ts";
@@ -97,7 +98,7 @@ export async function handleOnce(
     const keyedRun = { ...run, key: claim.key, scopedKey, release: () => release(grantedClaim) };
     attachKeyClaim(keyedRun, grantedClaim);
     const trackedHandler = handler.start(keyedRun, { ...settings, ...rulesOf(grantedClaim) }, grantedClaim);
-    const verdict = trackedHandler.verdict.finally(() => Promise.all(grantedClaim.innerHandlers));
+    const verdict = trackedHandler.verdict.finally(() => innerHandlersSettled(grantedClaim));
     handlerStarted.resolve({ ...trackedHandler, verdict });
     const storedResponse = endKeyClaim(grantedClaim, await verdict);
     if (!storedResponse) throw new NothingDone("the key was released.");

@@ -56,7 +56,12 @@ describe("idempotent() in Express when the client disconnects before the respons
       "writes part of its Content-Length",
       (response) => [response.set("content-length", "4").write("pa"), response.end()],
     ],
-    [NOT_KEPT, "announces a body but writes nothing", (response) => response.type("csv").end()],
+    [NOT_KEPT, "ends a 200 without writing anything", (response) => response.end()],
+    [
+      "204  replayed",
+      "ends a 204 that has a content type",
+      (response) => response.status(204).type("json").end(),
+    ],
     [NOT_KEPT, "calls write()", (response) => [response.write("pa"), response.end()]],
     [NOT_KEPT, "calls flushHeaders()", (response) => [response.flushHeaders(), response.end()]],
     [NOT_KEPT, "calls pipe()", (response) => parts().pipe(response)],

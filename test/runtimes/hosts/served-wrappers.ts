@@ -10,7 +10,17 @@ const store = memoryStore();
 const env = JSON.parse(envJson);
 
 const RESPONSES: Readonly<Record<string, () => Response>> = {
-  "long JSON": () => Response.json("x".repeat(40_000)),
+  "short JSON": () => Response.json("paid"),
+  "a JSON stream that stopped before its first row": () =>
+    new Response(
+      new ReadableStream({
+        start(body) {
+          for (const part of ["[", "]"]) body.enqueue(new TextEncoder().encode(part));
+          body.close();
+        },
+      }),
+      { headers: { "content-type": "application/json" } },
+    ),
   "a CSV stream that stopped after its header": () =>
     new Response(new Blob(["id\n"]).stream().pipeThrough(new TransformStream()), {
       headers: { "content-type": "text/csv" },

@@ -18,11 +18,6 @@ export class Refusal extends HTTPException {
     this.#problem = problem;
   }
 
-  /** Hono would return a stream. Once a server has sent one, `c.header()` can throw in a handler that's still running. */
-  override getResponse(): Response {
-    return this.#problem.toResponse();
-  }
-
   /** Returns a copy of this error with a documentation link. */
   describedBy(documentation: string | undefined): Refusal {
     return new Refusal(this.code, this.message, this.#problem.describedBy(documentation).extras);

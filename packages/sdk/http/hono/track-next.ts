@@ -8,7 +8,7 @@ import {
 } from "../response-storage-rules.ts";
 import { TIMEOUT_STATUSES, waitForBufferTimeout } from "../response-timeouts.ts";
 import type { TrackedHandler } from "../run-handler-or-replay.ts";
-import { withheldResponse } from "../stored-response.ts";
+import { INTERRUPTED_RESPONSE, withheldResponse } from "../stored-response.ts";
 import { dropResponse } from "./middleware-http-exception.ts";
 
 // `next()` is opaque. What's stored is the response that Hono has when `next()` resolves, so a response that lost to a
@@ -26,13 +26,9 @@ export function trackNext(
   const settled = next();
   let isAbandoned = false;
 
-  /** Middleware that sees `c.error` may roll back, whatever the response says. Hono's `timeout()` throws a 504 or 408. */
+  /** Middleware that sees `c.error` may roll back, whatever the response says. */
   function isUntrustworthy({ status }: Response): boolean {
-    return (
-      isAbandoned ||
-      !c.finalized ||
-      (c.error !== undefined && (status < 400 || status === 408 || status === 504))
-    );
+    return isAbandoned || !c.finalized || (c.error !== undefined && status < 400);
   }
 
   async function chooseWhatToStore(): Promise<OutcomeToStore> {
@@ -41,6 +37,8 @@ export function trackNext(
     // A timeout sends these too, whatever the handler has done.
     const mayBeTimeout = TIMEOUT_STATUSES.includes(response.status);
     if (allowsRerun(response, { error: c.error, mayBeTimeout }, rules)) return undefined;
+    // Hono's `timeout()` throws one of these.
+    if (c.error && [408, 504].includes(response.status)) return INTERRUPTED_RESPONSE;
     if (isFromOtherRoute()) return withheldResponse(response);
     const storedResponse = await readReturnedResponse(response, storageOptions, signal);
     // An upstream timeout may have fired while the body was being read.

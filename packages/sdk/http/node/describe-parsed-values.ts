@@ -26,8 +26,7 @@ export function bodyToText(parsedBody: unknown, isForm: boolean): Descriptions<s
     return { whole: parsedBody, partial: parsedBody };
   try {
     const partial = toJson(parsedBody);
-    // JSON shows every object with hidden contents as `{}`.
-    const collections = partial.includes("{}") ? findCollections(parsedBody) : [];
+    const collections = findCollections(parsedBody);
     return { whole: collections.length > 0 ? toJson([partial, collections]) : partial, partial };
   } catch (error) {
     // `JSON.parse` accepts any depth, but `JSON.stringify` overflows the stack.
@@ -55,19 +54,30 @@ function toJson(value: unknown): string {
  *
  * @throws TypeError for other objects with hidden contents, such as a `Blob` or a stream.
  */
-function findCollections(parsedBody: unknown): unknown[][] {
-  const collections: unknown[][] = [];
-  // A set visits values that are added during the loop, and visits each only once.
-  const objects = new Set([parsedBody]);
+function findCollections(parsedBody: unknown): string[] {
+  const collections: string[] = [];
+  const objects = [parsedBody];
+  // JSON has already rejected other cycles, but it doesn't look inside collections.
+  const seenCollections = new Set<unknown>();
   for (const value of objects) {
-    if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) continue;
-    if (typeof Object(value).toJSON === "function") continue;
-    const isCollection = Symbol.iterator in value && !Array.isArray(value);
-    const isPlain = /^\[object (Object|Array)\]$/.test(Object.prototype.toString.call(value));
-    if (!isCollection && (!isPlain || Symbol.asyncIterator in value)) throw new TypeError("not plain data");
-    const members = isCollection ? [...(value as Iterable<unknown>)] : Object.values(value);
-    if (isCollection) collections.push(members);
-    for (const member of members) if (typeof member === "object") objects.add(member);
+    if (typeof value !== "object" || value === null) continue;
+    let members: unknown[];
+    if (Array.isArray(value)) members = value;
+    else if (typeof Object(value).toJSON === "function" || ArrayBuffer.isView(value)) continue;
+    else if (Object.getPrototypeOf(value) === Object.prototype) members = Object.values(value);
+    else if (Symbol.iterator in value) {
+      if (seenCollections.has(value)) continue;
+      seenCollections.add(value);
+      members = [...(value as Iterable<unknown>)];
+      // Serializing them rejects any cycle among them.
+      collections.push(toJson(members));
+    } else if (
+      Object.prototype.toString.call(value) === "[object Object]" &&
+      !(Symbol.asyncIterator in value)
+    )
+      members = Object.values(value);
+    else throw new TypeError("not plain data");
+    for (const member of members) if (typeof member === "object") objects.push(member);
   }
   return collections;
 }

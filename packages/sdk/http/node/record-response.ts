@@ -50,7 +50,7 @@ export function startRecording(response: ServerResponse, outputMethods: OutputMe
   let isClosed = Boolean(response.closed ?? Object(response).stream?.destroyed);
   /** How much of the Content-Length is left to write. */
   let remainingBytes = Number.NaN;
-  let hasContentType = false;
+  let status: number | undefined;
   let hasResponseStarted = false;
   let hasResponseEnded = false;
   let isEndAllowed = false;
@@ -67,7 +67,7 @@ export function startRecording(response: ServerResponse, outputMethods: OutputMe
     if (responseHead) {
       responseStarted.resolve({ ...responseHead, body });
       remainingBytes = contentLengthOf(responseHead);
-      hasContentType = responseHead.headers.some(([name]) => String(name).toLowerCase() === "content-type");
+      status = responseHead.status;
     }
     hasResponseStarted = true;
     if (!bodyController || !(typeof chunk === "string" || chunk instanceof Uint8Array)) return;
@@ -128,8 +128,8 @@ export function startRecording(response: ServerResponse, outputMethods: OutputMe
       hasResponseEnded = isEndAllowed;
       const result = isEndAllowed ? outputMethods.end(...args) : deferEnd(args);
       recordWrite(responseHead, args);
-      // A loop that found its client gone has written nothing, although it announced a body.
-      if (hasContentType && remainingBytes !== 0 && (!args[0] || typeof args[0] === "function"))
+      // A loop that found its client gone ends a 200 without having written anything.
+      if (status === 200 && remainingBytes !== 0 && (!args[0] || typeof args[0] === "function"))
         markStreaming();
       bodyController?.close();
       bodyController = undefined;
