@@ -67,7 +67,10 @@ function send(request: GuardRequest): Operation<StorePair> {
   return {
     text: `${key}: ${JSON.stringify(action)} with token ${fence}, number ${number} of ${writer}, keepMs ${keepMs}`,
     async run(pair) {
-      assertSame("the replies", ...(await sendToBoth(pair, ({ store }) => guardCommand(store)(request, {}))));
+      assertSame(
+        "the replies",
+        ...(await sendToBoth(pair, ({ store }) => guardCommand(store, "holdfast")(request, {}))),
+      );
       if (pair.call)
         assertSame("the values", valuesTable(pair.step()).get(key)?.text ?? null, pair.call("GET", key));
     },
