@@ -5,8 +5,8 @@ import type { RunsClientContext } from "../../runs/client-context.ts";
 import { isResponse } from "../../runs/results/classify-response.ts";
 import { encodeResult } from "../../runs/results/serialize-result.ts";
 import { ThrownRedirectOr404 } from "../../runs/results/thrown-redirect-or-404.ts";
-import { STEP_SCOPE, type WithStepScope } from "../step/step-scope.ts";
 import { awaitResponseBody } from "./await-response-body.ts";
+import { STEP_SCOPE, type WithStepScope } from "./step-scope.ts";
 
 interface JobCall<T> {
   readonly context: RunsClientContext;

@@ -1,5 +1,5 @@
 export { step } from "../step/step.ts";
-export type { CloudflareContext } from "./cloudflare/await-wait-until-promises.ts";
+export type { CloudflareContext } from "./await-wait-until-promises.ts";
 export { type CloudflareTrigger, fromCloudflare } from "./cloudflare/identify-occurrence.ts";
 export { type CloudflareJob, cloudflareCron } from "./cloudflare/scheduled-handler.ts";
 export type { CronHandlerOptions, ScheduledRun } from "./create-invocation-handler.ts";

@@ -2,15 +2,14 @@ import { onAbort } from "../../core/abort-signals.ts";
 import { invalid } from "../../core/errors.ts";
 import { isAbortedByClose } from "../../core/lease/lease-state.ts";
 import { checkKnown, checkMs } from "../../core/validate-arguments.ts";
-import type { OnceOptions } from "../../once/options.ts";
-import type { OnceOutcome, OnceRun } from "../../once/outcome-types.ts";
+import type { OnceOptions, OnceOutcome, OnceRun } from "../../once/index.ts";
 import { hasSeenAbort, noteSkippedWork } from "../../runs/attempt/watch-for-early-stop.ts";
 import { checkText, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
 import { FailedResponse, findFailure } from "../../runs/results/detect-failure.ts";
 import type { Run } from "../job/handle-delivery.ts";
+import { STEP_SCOPE, type StepScope, type WithStepScope } from "../job/step-scope.ts";
 import { createStepClient } from "./create-step-client.ts";
 import { deriveIdempotencyKey } from "./derive-idempotency-key.ts";
-import { STEP_SCOPE, type StepScope, type WithStepScope } from "./step-scope.ts";
 
 /** The argument passed to a step's function. */
 export interface StepRun {

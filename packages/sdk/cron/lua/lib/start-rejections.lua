@@ -32,8 +32,8 @@ local function next_turn(call, free_at)
   return free_at + others * call.args.lock_at_most_ms
 end
 
--- The client compares the run's source, which is in its details, with its own (job/run-source.ts). Occurrences
--- that may overlap have separate locks, so another occurrence's run can have the same ID.
+-- The client compares the run's source, which is in its details, with its own (job/run-source.ts).
+-- Occurrences that may overlap have separate locks, so another occurrence's run can have the same ID.
 local function details_of(call, run)
   if run and Runs.is_for(run, call.args.details) then return run.details end
   return ''

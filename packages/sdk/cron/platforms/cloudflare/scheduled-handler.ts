@@ -2,13 +2,13 @@ import { invalid } from "../../../core/errors.ts";
 import type { Store } from "../../../core/store/store.ts";
 import { parseSchedule } from "../../schedule/parse-schedule.ts";
 import { warmUpScheduleParser } from "../../schedule/warm-up-parser.ts";
+import { type CloudflareContext, runAndAwaitBackgroundWork } from "../await-wait-until-promises.ts";
 import {
   type CronHandlerOptions,
   createInvocationHandler,
   type ScheduledRun,
 } from "../create-invocation-handler.ts";
 import { requireDone } from "../outcome-to-http-response.ts";
-import { type CloudflareContext, runAndAwaitBackgroundWork } from "./await-wait-until-promises.ts";
 import { type CloudflareTrigger, fromCloudflare } from "./identify-occurrence.ts";
 import { chooseTtlMs, MAX_WAIT_REQUESTS, TRIGGER_TIME_LIMIT_MS } from "./lease-limits.ts";
 import { type Controller, checkScheduledArguments, mergeRunWithController } from "./scheduled-controller.ts";

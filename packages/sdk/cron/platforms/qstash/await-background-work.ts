@@ -1,4 +1,4 @@
-import { runAndAwaitBackgroundWork } from "../cloudflare/await-wait-until-promises.ts";
+import { runAndAwaitBackgroundWork } from "../await-wait-until-promises.ts";
 import type { IncomingRequest } from "./incoming-request.ts";
 
 /**

@@ -1,5 +1,5 @@
 import { invalid } from "../../../core/errors.ts";
-import type { CloudflareContext } from "../cloudflare/await-wait-until-promises.ts";
+import type { CloudflareContext } from "../await-wait-until-promises.ts";
 
 /** The part of Hono's `Context` that `withQStash` needs. */
 export interface HonoContext {

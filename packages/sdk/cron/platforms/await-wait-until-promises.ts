@@ -1,4 +1,4 @@
-import { overrideMethods } from "../override-methods.ts";
+import { overrideMethods } from "./override-methods.ts";
 
 /** The part of a Worker's `ctx` that a job needs. */
 export interface CloudflareContext {
