@@ -84,11 +84,7 @@ function installFakes(seed: number): () => void {
 function withTimePaused(subtle: SubtleCrypto): SubtleCrypto {
   let pendingCount = 0;
   const pauseUntilSettled = async (promise: Promise<unknown>) => {
-    if (pendingCount++ === 0) {
-      vi.setTimerTickMode("manual");
-      // A step that's already scheduled still fires the next timer, so give it one that does nothing.
-      setTimeout(() => {}, 0);
-    }
+    if (pendingCount++ === 0) vi.setTimerTickMode("manual");
     try {
       return await promise;
     } finally {
