@@ -47,15 +47,15 @@ onEveryEngine("the cron guide's monitoring samples", (f) => {
     expect(failed.map(([job]) => job).sort()).toEqual(jobs.sort());
   });
 
-  it("report a success as missed only if it's more than 7 days old", async () => {
+  it("don't report a success as missed, even if it's more than 7 days old", async () => {
     await runForEightDays((time) => new Date(time));
     expect(await missedStates(7 * DAY_MS)).toEqual([]);
-    expect(await missedStates(7 * DAY_MS + INTERVAL_MS)).toEqual(["never"]);
+    expect(await missedStates(7 * DAY_MS + INTERVAL_MS)).toEqual([]);
   });
 
-  it("report a success with an ID as missed only if it's older than the last 200 deliveries", async () => {
+  it("don't report a success with an ID as missed, even if it's older than the last 200 deliveries", async () => {
     await runForEightDays((time) => `message-${time}`);
     expect(await missedStates(200 * INTERVAL_MS)).toEqual([]);
-    expect(await missedStates(201 * INTERVAL_MS)).toEqual(["never"]);
+    expect(await missedStates(201 * INTERVAL_MS)).toEqual([]);
   });
 });

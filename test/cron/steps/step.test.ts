@@ -249,3 +249,45 @@ it.each<[string, (job: (run: Run) => Promise<void>, options: Options) => Promise
   }, options);
   expect(await createOnce(options).peek(key)).toMatchObject({ result: "done" });
 });
+
+onEveryEngine("parallel steps", () => {
+  it("keep the run going after one has failed, until those that started have finished", async () => {
+    const events: string[] = [];
+    const slowTenant = async (run: Run) => {
+      await step(run, "charge", () => pass(1000).then(() => events.push("charged")));
+      await step(run, "email", () => events.push("emailed"));
+    };
+    const job = (run: Run) => Promise.all([slowTenant(run), step(run, "other", throwing("declined"))]);
+    await expect(newCron().run(TASK, job)).rejects.toThrow("declined");
+    events.push("run ended");
+    await pass(5000);
+    expect(events).toEqual(["charged", "run ended"]);
+  });
+
+  it("stay finished if other code stops with throwIfAborted() meanwhile", async () => {
+    const [cron, controller] = [newCron(), new AbortController()];
+    const email = vi.fn(() => pass(2000).then(() => {}));
+    async function stopSoon({ signal }: Run): Promise<void> {
+      await pass(1000);
+      controller.abort(new Error("enough"));
+      signal.throwIfAborted();
+    }
+    const job = (run: Run) => Promise.all([step(run, "email", email), stopSoon(run)]);
+    await expect(cron.run({ ...TASK, signal: controller.signal }, job)).rejects.toThrow("enough");
+    await cron.run(TASK, (run) => step(run, "email", email));
+    expect(email).toHaveBeenCalledOnce();
+  });
+});
+
+it("a step's key includes its namespace option if the job's backend doesn't reveal one", async () => {
+  async function keyIn(namespace: string) {
+    const store = memoryStore();
+    const backend = { commands: storeCommands(store, namespace), locks: createLocks({ store, namespace }) };
+    const job = (run: Run) => step(run, "charge", ({ idempotencyKey }) => idempotencyKey, { namespace });
+    return createCronOver(backend)
+      .run(TASK, job)
+      .then((outcome) => outcome.outcome === "ran" && outcome.result);
+  }
+  const keys = [await keyIn("shop"), await keyIn("courses"), await keyIn("shop")];
+  expect(keys.map((key) => key === keys[0])).toEqual([true, false, true]);
+});

@@ -6,7 +6,7 @@ import { isResponse } from "../../runs/results/classify-response.ts";
 import { encodeResult } from "../../runs/results/serialize-result.ts";
 import { ThrownRedirectOr404 } from "../../runs/results/thrown-redirect-or-404.ts";
 import { awaitResponseBody } from "./await-response-body.ts";
-import { STEP_SCOPE, type WithStepScope } from "./step-scope.ts";
+import { STEP_SCOPE, type StepScope, type WithStepScope } from "./step-scope.ts";
 
 interface JobCall<T> {
   readonly context: RunsClientContext;
@@ -21,7 +21,8 @@ export async function runJobAttempt<T>(
   endsAt: number,
   previousFailure?: FailedAttempt,
 ): Promise<AttemptResult<T>> {
-  const stepScope: WithStepScope = { [STEP_SCOPE]: () => ({ context, plan, endsAt }) };
+  const scope: StepScope = { context, plan, endsAt, runningSteps: new Set() };
+  const stepScope: WithStepScope = { [STEP_SCOPE]: () => scope };
   const attemptEnd = new AbortController();
 
   async function runToEnd(attempt: Attempt): Promise<T> {
@@ -34,13 +35,20 @@ export async function runJobAttempt<T>(
       : result;
   }
 
+  /** If one of several parallel steps fails, the others are still working, and need the lock and the process. */
+  const runWithSteps = (attempt: Attempt): Promise<T> =>
+    runToEnd(attempt).finally(() => {
+      scope.hasEnded = true;
+      return Promise.all(scope.runningSteps);
+    });
+
   const toStoredResult = (result: unknown) =>
     encodeResult(result instanceof ThrownRedirectOr404 ? undefined : result, plan.maxResultLength);
   const attemptResult = await runAttempt(
     context,
     plan,
     startedAttempt,
-    runToEnd,
+    runWithSteps,
     toStoredResult,
     previousFailure,
   )

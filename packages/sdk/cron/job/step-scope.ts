@@ -12,6 +12,10 @@ export interface StepScope {
   readonly plan: TaskPlan;
   /** The job's time limit, as a `clock.now()` timestamp. */
   readonly endsAt: number;
+  /** The steps that the run must wait for. These never reject. */
+  readonly runningSteps: Set<Promise<unknown>>;
+  /** Set once the job's function has finished, after which no step may start. */
+  hasEnded?: true;
 }
 
 /** The scope is behind a function, so logging the run doesn't print the store. */

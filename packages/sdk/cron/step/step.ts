@@ -1,9 +1,10 @@
 import { onAbort } from "../../core/abort-signals.ts";
 import { invalid } from "../../core/errors.ts";
 import { isAbortedByClose } from "../../core/lease/lease-state.ts";
+import { checkNamespace } from "../../core/lock-names-and-keys.ts";
 import { checkKnown, checkMs } from "../../core/validate-arguments.ts";
 import type { OnceOptions, OnceOutcome, OnceRun } from "../../once/index.ts";
-import { hasSeenAbort, noteSkippedWork } from "../../runs/attempt/watch-for-early-stop.ts";
+import { hasReadAborted, noteSkippedWork } from "../../runs/attempt/watch-for-early-stop.ts";
 import { checkText, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
 import { FailedResponse, findFailure } from "../../runs/results/detect-failure.ts";
 import type { Run } from "../job/handle-delivery.ts";
@@ -31,6 +32,11 @@ export interface StepOptions {
    * 31,622,400,000 ms. Default: the maximum, 366 days.
    */
   readonly keepForMs?: number;
+  /**
+   * The namespace to include in `idempotencyKey` if the job uses the lock service, which doesn't reveal its own. Set it if
+   * other apps or tenants have the same job name and provider account. Default: the job's namespace, or else `holdfast`.
+   */
+  readonly namespace?: string;
 }
 
 /**
@@ -69,12 +75,20 @@ export async function step<T>(
     throw invalid(
       "step needs the run that Holdfast passed to the job, a name, and a function: step(run, name, fn).",
     );
-  const { keepForMs = TASK_LIMITS.keepForMs.max } = checkKnown(options, ["keepForMs"], "step option");
+  if (scope.hasEnded)
+    throw invalid("a step can't start after its job has finished. Await every step in the job.");
+  const { keepForMs = TASK_LIMITS.keepForMs.max, namespace } = checkKnown(
+    options,
+    ["keepForMs", "namespace"],
+    "step option",
+  );
+  if (namespace !== undefined) checkNamespace(namespace);
   checkMs("keepForMs", keepForMs, TASK_LIMITS.keepForMs.min, TASK_LIMITS.keepForMs.max);
   const key = `${run.job}:${run.occurrence}:${checkText("name", name, TASK_LIMITS.keyLength)}`;
-  const idempotencyKey = await deriveIdempotencyKey(scope.context.namespace?.current(), key);
+  const keyNamespace = scope.context.namespace?.current() ?? namespace;
 
   async function runStep({ signal, interrupted }: OnceRun): Promise<T> {
+    const idempotencyKey = await deriveIdempotencyKey(keyNamespace, key);
     const result = await fn({ signal, interrupted, idempotencyKey });
     const failure = findFailure(result);
     // A wrapper would send a `FailedResponse` to the scheduler as the job's own response.
@@ -82,11 +96,16 @@ export async function step<T>(
       throw new Error(`the step ${JSON.stringify(name)} failed: ${failure.message}`, { cause: failure });
     if (failure) throw failure;
     // `once` only watches the step's own signal, but the function can also see the job's.
-    if (result === undefined && hasSeenAbort(run.signal)) noteSkippedWork(signal);
+    if (result === undefined && hasReadAborted(run.signal)) noteSkippedWork(signal);
     return result;
   }
 
-  const outcome = await runWithinJob(scope, run.signal, key, runStep, keepForMs);
+  const pendingOutcome = runWithinJob(scope, run.signal, key, runStep, keepForMs);
+  const settled: Promise<unknown> = pendingOutcome
+    .catch(() => {})
+    .then(() => scope.runningSteps.delete(settled));
+  scope.runningSteps.add(settled);
+  const outcome = await pendingOutcome;
   if (outcome.resultDropped === undefined) return outcome.result;
   console.warn(`holdfast: retries get undefined from the step ${key}, because ${outcome.resultDropped}.`);
   return outcome.outcome === "ran" ? outcome.result : (undefined as T);
