@@ -35,6 +35,11 @@ onEveryEngine("rerunning a cron occurrence", (f) => {
     ["that time and the schedule", { occurrence: "2026-01-02T01:01:35Z", ...NIGHTLY }],
     ["a few seconds past a scheduled time", { occurrence: "2026-01-02T01:00:05Z" }],
     ["a time that's only scheduled in UTC", { occurrence: "2026-01-02T02:00:00Z", schedule: "0 2 * * *" }],
+    [
+      "a time that's only scheduled in the caller's zone",
+      { occurrence: "2026-01-02T02:00:00-05:00", ...NIGHTLY, timeZone: "America/New_York" },
+    ],
+    ["the latest scheduled time in the caller's zone", { ...NIGHTLY, timeZone: "America/New_York" }],
     ["an unknown ID", { occurrence: "b" }],
     ["an interval job's new tick", { lockAtLeastForMs: 1 }],
   ])("force rejects %s, but takes the recorded occurrence", async (_, options) => {

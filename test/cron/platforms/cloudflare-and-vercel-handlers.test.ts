@@ -4,6 +4,7 @@ import { restStore } from "../../../packages/sdk/core/index.ts";
 import {
   answerFor,
   cloudflareCron,
+  fromCloudflare,
   fromVercel,
   vercelCron,
 } from "../../../packages/sdk/cron/platforms/index.ts";
@@ -128,6 +129,18 @@ onEveryEngine("cron platform handlers", (f) => {
         expect(network.requests.length).toBeLessThanOrEqual(most);
       },
     );
+
+    it("fromCloudflare uses few subrequests if it waits 10 minutes for another run", async () => {
+      await sleepUntil(tomorrowAtSix());
+      const job = f.name();
+      const { cron, network } = cronClient(f);
+      const other = cronClient(f).cron.run({ job, occurrence: "other" }, () => work(10 * MINUTE_MS));
+      await work(100);
+      const outcome = await cron.run({ job, ...fromCloudflare(trigger(FULL)) }, () => {});
+      await other;
+      expect(outcome).toMatchObject({ outcome: "ran" });
+      expect(network.requests.length).toBeLessThanOrEqual(15);
+    });
 
     it("throws immediately on an unknown option, and rejects on delivery if no database is configured", async () => {
       expect(() => cloudflareCron("report", () => {}, { retries: 3 } as never)).toThrow(

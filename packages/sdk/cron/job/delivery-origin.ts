@@ -1,5 +1,8 @@
 import type { RunSource } from "./run-source.ts";
 
+/** How many of the free plan's 50 subrequests a Cron Trigger's delivery can spend waiting for another run. */
+export const MAX_CLOUDFLARE_WAIT_REQUESTS = 9;
+
 /** Delivery details from a platform handler or the CLI, beyond the `cron.run` options. */
 export interface DeliveryOrigin {
   /** Distinguishes triggers that fire simultaneously with the same expression, such as two paths of one route. */

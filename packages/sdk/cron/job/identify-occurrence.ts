@@ -65,8 +65,8 @@ export function identifyOccurrence(
 }
 
 /** Without a time zone, a schedule is read in UTC, which may not be when it fires. */
-export function hasTimeZone({ timeZone }: CronRunOptions, schedule: Schedule | undefined): boolean {
-  return !!schedule && (schedule.hasOwnZone || timeZone !== undefined);
+function hasTimeZone({ timeZone }: CronRunOptions, schedule: Schedule): boolean {
+  return schedule.hasOwnZone || timeZone !== undefined;
 }
 
 function identifyIntervalRun({ lockAtLeastForMs }: CronRunOptions, nowEpochMs: number): IdentifiedDelivery {

@@ -39,13 +39,11 @@ export async function reopenOccurrence(
 
 async function isScheduled(
   { commands }: RunsClientContext,
-  { task: { job }, occurrence: { scheduledAt }, schedule, hasZone }: ParsedRunOptions,
+  { task: { job }, occurrence: { scheduledAt }, schedule }: ParsedRunOptions,
   options: RunOptions,
 ): Promise<boolean> {
   if (scheduledAt === undefined) return false;
-  // A manual run often doesn't pass the job's schedule, or its time zone.
-  const storedSchedule = hasZone
-    ? undefined
-    : parseStoredSchedule(await commands.history({ job, limit: 1 }, options));
+  // A manual run often has no schedule, or reads it in the time zone of another machine.
+  const storedSchedule = parseStoredSchedule(await commands.history({ job, limit: 1 }, options));
   return (storedSchedule ?? schedule)?.atOrBefore(scheduledAt) === scheduledAt;
 }

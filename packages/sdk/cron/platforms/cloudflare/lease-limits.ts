@@ -7,8 +7,6 @@ import type { CloudflareTrigger } from "./identify-occurrence.ts";
 
 /** Cloudflare's time limit for a trigger. */
 export const TRIGGER_TIME_LIMIT_MS = 15 * MINUTE_MS;
-/** Maximum subrequests a delivery spends waiting for another run. */
-export const MAX_WAIT_REQUESTS = 9;
 
 /** A 15-minute run renews this lease 9 times. */
 const MAX_TTL_MS = 5 * MINUTE_MS;

@@ -1,5 +1,6 @@
 import { invalid } from "../../../core/errors.ts";
 import type { Store } from "../../../core/store/store.ts";
+import { MAX_CLOUDFLARE_WAIT_REQUESTS } from "../../job/delivery-origin.ts";
 import { parseSchedule } from "../../schedule/parse-schedule.ts";
 import { warmUpScheduleParser } from "../../schedule/warm-up-parser.ts";
 import { type CloudflareContext, runAndAwaitBackgroundWork } from "../await-wait-until-promises.ts";
@@ -10,7 +11,7 @@ import {
 } from "../create-invocation-handler.ts";
 import { requireDone } from "../outcome-to-http-response.ts";
 import { type CloudflareTrigger, fromCloudflare } from "./identify-occurrence.ts";
-import { chooseTtlMs, MAX_WAIT_REQUESTS, TRIGGER_TIME_LIMIT_MS } from "./lease-limits.ts";
+import { chooseTtlMs, TRIGGER_TIME_LIMIT_MS } from "./lease-limits.ts";
 import { type Controller, checkScheduledArguments, mergeRunWithController } from "./scheduled-controller.ts";
 
 const CLOUDFLARE_PLATFORM = {
@@ -148,7 +149,7 @@ function createJobHandler(job: string, fn: AnyJobFunction, options: AnyOptions =
     const storeOptions = isStoreFactory && { store: store(trigger, env, ctx) };
     const client = { ...storeOptions, env: env as object, host: "cloudflare", waitUntil };
     const outcome = await handleInvocation(
-      { client, run, origin: { maxWaitRequests: MAX_WAIT_REQUESTS } },
+      { client, run, origin: { maxWaitRequests: MAX_CLOUDFLARE_WAIT_REQUESTS } },
       (scheduledRun, awaitStream) =>
         runAndAwaitBackgroundWork(ctx, async (trackedCtx) =>
           awaitStream(await fn.call(this, mergeRunWithController(scheduledRun, trigger), env, trackedCtx)),
