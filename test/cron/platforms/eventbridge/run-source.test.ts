@@ -62,6 +62,8 @@ describe.each(Object.entries(CALLERS))("%s", (_, deliver) => {
   it.each<[Partial<Target>, Partial<Target>]>([
     [{}, { region: "eu-west-1", name: "report-eu" }],
     [{ input: { region: "us-east-1" } }, { region: "eu-west-1", input: { region: "eu-west-1" } }],
+    [{ input: { bucket: "reports-us" } }, { region: "eu-west-1", input: { bucket: "reports-eu" } }],
+    [{ input: envelope("a") }, { input: { ...envelope("b"), "replay-name": "recovery" } }],
     [{ version: ":1" }, { version: ":2" }],
     [{ input: envelope("a") }, { input: envelope("b", "{}") }],
     [{}, { input: envelope("a") }],
@@ -74,6 +76,8 @@ describe.each(Object.entries(CALLERS))("%s", (_, deliver) => {
   it("lets accounts, but not functions or inputs, share a run in an explicit namespace", async () => {
     const options = { namespace: "shop" };
     expect(await deliverBoth({}, { account: "222222222222", name: "standby" }, options)).toBe("skipped");
+    const standby = { account: "222222222222", input: { bucket: "standby" } };
+    expect(await deliverBoth({}, standby, options)).toBe("skipped");
     expect(await deliverBoth({}, { name: "backup" }, options)).toContain("another source");
     expect(await deliverBoth({}, { input: { tenant: "acme" } }, options)).toContain("another source");
   });

@@ -2,7 +2,7 @@ import { processEnv, readVariable } from "../../../core/platform-and-env.ts";
 import type { RunSource } from "../../job/run-source.ts";
 
 /** What EventBridge adds to an event, besides its `time`, `resources`, and `detail`. */
-const ENVELOPE_FIELDS = ["version", "id", "detail-type", "source", "account", "region"];
+const ENVELOPE_FIELDS = ["version", "id", "detail-type", "source", "account", "region", "replay-name"];
 /** The usual names for Scheduler's two context attributes that change with each attempt. */
 const PER_ATTEMPT_FIELD_PATTERN = /^(execution[-_]?id|attempt([-_]?number)?)$/i;
 
@@ -32,8 +32,9 @@ const findConflict: RunSource["findConflict"] = ({ fields, differs, isNamespaceE
       `It ran in the AWS account ${fields.account}. Give the account that isn't production its own ` +
       "HOLDFAST_NAMESPACE. If they share the job on purpose, set that variable to holdfast in both."
     );
-  // Deployment tools often give a function another name in each region and account.
-  if (differs("function") && !differs("region") && !differs("account"))
+  // Deployment tools often give a function another name and input in each region and account.
+  if (differs("region") || differs("account")) return undefined;
+  if (differs("function"))
     return (
       `It ran in the function ${fields.function}. Give each function its own job name, or give a staging function ` +
       "its own HOLDFAST_NAMESPACE."

@@ -37,8 +37,9 @@ export type { LambdaContext };
  * holds the lock for more than half of the remaining time or until `schedule` next fires. With `overlap: "skip"`, an
  * invocation that finds another occurrence running returns `undefined` instead.
  *
- * If another function or a target with a different input has claimed the run, the invocation fails with `kind-mismatch`
- * instead of being skipped. It does the same for another account, unless you set a namespace.
+ * If another function or a target with a different input has claimed the run in the same account and region, the
+ * invocation fails with `kind-mismatch` instead of being skipped. It does the same for another account, unless you set
+ * a namespace.
  *
  * @param job - The job's name. Give each function its own. If one rule invokes the function with different inputs, or
  *   many schedules invoke it at once, pass a function of the handler's arguments that returns a name for each. The
