@@ -56,6 +56,15 @@ onRealEngine("holdfast run on GitHub Actions", (fixture) => {
       expect(await step({ ...manual, attempt, runner: "second" })).toMatchObject(rejected("matrix"));
   }, 60_000);
 
+  it("lets a workflow run's jobs share an occurrence with --when-running wait, even on a rerun", async () => {
+    const build = { day: 17, run: "1", flags: ["--occurrence", "abc", "--when-running", "wait"] };
+    expect(await step(build)).toMatchObject({ code: 0, out: "abc\n" });
+    for (const attempt of [1, 2])
+      expect(await step({ ...build, attempt, runner: "second" })).toMatchObject(skipped);
+    const flags = ["--occurrence", "abc"];
+    expect(await step({ ...build, flags, runner: "third" })).toMatchObject(rejected("matrix"));
+  }, 60_000);
+
   it("accepts --force on a manual run, and on its rerun", async () => {
     const manual = { day: 17, run: "1", flags: ["--fired-by", "", "--force"] };
     for (const attempt of [1, 2])
@@ -79,16 +88,20 @@ onRealEngine("holdfast run on GitHub Actions", (fixture) => {
       expect(await step({ ...rerun, flags: [...DAILY, "--force"] })).toMatchObject(ran(17));
     }, 60_000);
 
-    it("takes the latest occurrence if it never reached the step, but the run before it took the previous one", async () => {
-      await step({ day: 17, run: "9" });
-      expect(await step({ day: 18, run: "10", attempt: 2 })).toMatchObject(ran(18));
+    it("fails if it never reached the step, whatever the neighboring runs did", async () => {
+      await step({ day: 17, run: "9", fails: true });
+      const rerun = { day: 18, run: "10", attempt: 2 };
+      expect(await step(rerun)).toMatchObject(rejected("--occurrence"));
+      await step({ day: 18, run: "11" });
+      expect(await step(rerun)).toMatchObject(rejected("--occurrence"));
+      const flags = [...DAILY, "--occurrence", "2026-11-17T02:00:00Z"];
+      expect(await step({ ...rerun, flags })).toMatchObject(ran(17));
     }, 60_000);
 
-    it("fails if it never reached the step, and its occurrence could be an earlier one", async () => {
-      await step({ day: 17, run: "9" });
-      expect(await step({ day: 19, run: "10", attempt: 2 })).toMatchObject(rejected("--occurrence"));
-      await step({ day: 19, run: "11" });
-      expect(await step({ day: 19, run: "10", attempt: 2 })).toMatchObject(rejected("--occurrence"));
+    it("fails if another matrix job retried its failed occurrence", async () => {
+      await step({ day: 17, run: "1", fails: true });
+      expect(await step({ day: 17, run: "1", runner: "second" })).toMatchObject(ran(17));
+      expect(await step({ day: 17, run: "1", attempt: 2 })).toMatchObject(rejected("matrix"));
     }, 60_000);
   });
 });

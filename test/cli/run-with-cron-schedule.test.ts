@@ -39,7 +39,13 @@ onRealEngine("holdfast run with a cron schedule", (fixture) => {
     expect([code, err]).toEqual([64, expect.stringContaining("use Europe/London")]);
   });
 
-  it.each(["GITHUB_ACTIONS", "CI", "KUBERNETES_SERVICE_HOST"])(
+  it.each([
+    "GITHUB_ACTIONS",
+    "CI",
+    "KUBERNETES_SERVICE_HOST",
+    "CLOUD_RUN_JOB",
+    "ECS_CONTAINER_METADATA_URI_V4",
+  ])(
     "requires a time zone if %s is set, because the scheduler isn't on this machine",
     async (variable) => {
       const fire = (schedule: string, ...flags: string[]) =>
@@ -58,6 +64,11 @@ onRealEngine("holdfast run with a cron schedule", (fixture) => {
     },
     60_000,
   );
+
+  it("reports an invalid schedule before a missing time zone", async () => {
+    const { code, err } = await start(fixture.name(), "0 99 * * *", "2026-11-23T02:00:01Z", { CI: "true" });
+    expect([code, err]).toEqual([64, expect.stringContaining("hour field")]);
+  });
 
   it("runs daily and warns about the time zone if cron ignores CRON_TZ, as on Debian", async () => {
     const job = fixture.name();

@@ -1,3 +1,4 @@
+import type { CronRunOptions } from "@holdfast/sdk/cron";
 import { type RunSource, readSource } from "@holdfast/sdk/internal";
 
 const PLATFORM = "github";
@@ -18,18 +19,25 @@ export function isGitHubSchedule(): boolean {
   return isOnGitHub() && (process.env.GITHUB_EVENT_NAME || "schedule") === "schedule";
 }
 
+/** `--when-running wait` isn't the default, so it says that the caller wants another job's result. */
+export function allowsSharedOccurrence({ whenRunning }: Pick<CronRunOptions, "whenRunning">): boolean {
+  return whenRunning === "wait";
+}
+
 /**
  * Another workflow run is a real duplicate, such as a fallback trigger. So is a step that's repeated on one runner. But
  * GitHub never delivers one attempt twice, so on another runner, it's a job with its own work to do.
  */
-export function gitHubSource(): RunSource | undefined {
+export function gitHubSource(options: Pick<CronRunOptions, "whenRunning">): RunSource | undefined {
   if (!isOnGitHub()) return undefined;
   const { GITHUB_RUN_ID: run, GITHUB_RUN_ATTEMPT: attempt, RUNNER_NAME: runner } = process.env;
   return {
     platform: PLATFORM,
     fields: { run, attempt, runner },
     findConflict: ({ fields }) =>
-      isOtherMatrixJob({ run, attempt, runner }, fields) ? MATRIX_REMEDY : undefined,
+      !allowsSharedOccurrence(options) && isOtherMatrixJob({ run, attempt, runner }, fields)
+        ? MATRIX_REMEDY
+        : undefined,
   };
 }
 

@@ -1,5 +1,5 @@
 import type { CronRunOptions, Missed } from "@holdfast/sdk/cron";
-import { type DeliveryOrigin, manualOccurrence } from "@holdfast/sdk/internal";
+import { type DeliveryOrigin, manualOccurrence, parseSchedule } from "@holdfast/sdk/internal";
 import { usageError } from "../failures-and-exit-codes.ts";
 import { printMessage } from "../output/terminal-text.ts";
 import { systemTimeZone } from "../system-time-zone.ts";
@@ -11,11 +11,17 @@ import { gitHubSource, isGitHubSchedule, isOnGitHub } from "./github-actions.ts"
 const GITHUB_MAX_DELAY_MS = 3_600_000;
 
 /** These mean that the scheduler isn't on this machine, so it has a time zone setting of its own. */
-const REMOTE_SCHEDULER_VARIABLES = ["GITHUB_ACTIONS", "CI", "KUBERNETES_SERVICE_HOST"];
+const REMOTE_SCHEDULER_VARIABLES = [
+  "GITHUB_ACTIONS",
+  "CI",
+  "KUBERNETES_SERVICE_HOST",
+  "CLOUD_RUN_JOB",
+  "ECS_CONTAINER_METADATA_URI_V4",
+];
 
 type OccurrenceFlags = Pick<
   CronRunOptions,
-  "occurrence" | "schedule" | "firedBy" | "timeZone" | "dialect"
+  "occurrence" | "schedule" | "firedBy" | "timeZone" | "dialect" | "whenRunning"
 > & {
   readonly verbose?: boolean;
 };
@@ -30,7 +36,7 @@ export function resolveRunTrigger(flags: OccurrenceFlags): RunTrigger {
   // only mean the entry that triggered this run.
   const useScheduleAsFiredBy = isOnGitHub() && flags.occurrence === undefined;
   const firedBy = flags.firedBy ?? (useScheduleAsFiredBy ? flags.schedule : undefined);
-  const source = gitHubSource();
+  const source = gitHubSource(flags);
   // Workflows pass in `github.event.schedule`, which is empty for a manual run.
   if (firedBy === "") return { options: { occurrence: manualOccurrenceName() }, origin: { source } };
   const cronExpression = firedBy ?? flags.schedule;
@@ -64,14 +70,18 @@ function defaultTimeZone(
   cronExpression: string | undefined,
   { occurrence, dialect, verbose }: OccurrenceFlags,
 ): string | undefined {
-  const zone = cronExpression === undefined ? undefined : systemTimeZone(cronExpression, dialect);
+  if (cronExpression === undefined) return undefined;
+  const zone = systemTimeZone(cronExpression, dialect);
   if (zone === undefined) return undefined;
   const variable = REMOTE_SCHEDULER_VARIABLES.find((name) => process.env[name]);
-  if (variable && occurrence === undefined && !process.env.CRON_TZ)
+  if (variable && occurrence === undefined && !process.env.CRON_TZ) {
+    // Throws if the schedule is invalid, which a time zone wouldn't fix.
+    parseSchedule(cronExpression, { dialect });
     throw usageError(
       `the schedule needs --time-zone, because ${variable} is set, so the scheduler may not use this machine's zone. ` +
         "Pass the schedule's zone, such as Europe/Berlin, or UTC if your scheduler uses that.",
     );
+  }
   if (verbose || process.stderr.isTTY)
     printMessage(`the schedule uses this machine's time zone (${zone}); use --time-zone to change it.`);
   return zone;
