@@ -57,11 +57,13 @@ function mayBeLost(form: string, plan: Plan, expected: ReceivedResponse): boolea
   const isStreamed = STREAMED_REPLIES.includes(reply) || (form === "Fastify" && around === "rewriting");
   // Fastify's last error handler destroys the response if the client has left.
   const isDestroyed = form === "Fastify" && header === INVALID_HEADER && leaves !== "never";
+  // This looks like a loop that found its client gone before its first write.
+  const isEmpty200 = form === "Express" && reply === "empty" && expected.status === 200;
   return (
     isUnseen ||
     mayBeTimeout ||
     isDestroyed ||
-    (isStreamed && leaves !== "never") ||
+    ((isStreamed || isEmpty200) && leaves !== "never") ||
     expected === INCOMPLETE_RESPONSE ||
     reply === "broken off" ||
     bytes === OVERSIZED_BYTES
