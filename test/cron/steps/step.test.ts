@@ -251,7 +251,7 @@ it.each<[string, (job: (run: Run) => Promise<void>, options: Options) => Promise
 });
 
 onEveryEngine("parallel steps", () => {
-  it("keep the run going after one has failed, until those that started have finished", async () => {
+  it("keep the run going after one has failed, until the others have finished", async () => {
     const events: string[] = [];
     const slowTenant = async (run: Run) => {
       await step(run, "charge", () => pass(1000).then(() => events.push("charged")));
@@ -261,21 +261,7 @@ onEveryEngine("parallel steps", () => {
     await expect(newCron().run(TASK, job)).rejects.toThrow("declined");
     events.push("run ended");
     await pass(5000);
-    expect(events).toEqual(["charged", "run ended"]);
-  });
-
-  it("stay finished if other code stops with throwIfAborted() meanwhile", async () => {
-    const [cron, controller] = [newCron(), new AbortController()];
-    const email = vi.fn(() => pass(2000).then(() => {}));
-    async function stopSoon({ signal }: Run): Promise<void> {
-      await pass(1000);
-      controller.abort(new Error("enough"));
-      signal.throwIfAborted();
-    }
-    const job = (run: Run) => Promise.all([step(run, "email", email), stopSoon(run)]);
-    await expect(cron.run({ ...TASK, signal: controller.signal }, job)).rejects.toThrow("enough");
-    await cron.run(TASK, (run) => step(run, "email", email));
-    expect(email).toHaveBeenCalledOnce();
+    expect(events).toEqual(["charged", "emailed", "run ended"]);
   });
 });
 

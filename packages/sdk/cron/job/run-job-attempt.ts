@@ -37,9 +37,8 @@ export async function runJobAttempt<T>(
 
   /** If one of several parallel steps fails, the others are still working, and need the lock and the process. */
   const runWithSteps = (attempt: Attempt): Promise<T> =>
-    runToEnd(attempt).finally(() => {
-      scope.hasEnded = true;
-      return Promise.all(scope.runningSteps);
+    runToEnd(attempt).finally(async () => {
+      while (scope.runningSteps.size > 0) await Promise.all(scope.runningSteps);
     });
 
   const toStoredResult = (result: unknown) =>

@@ -14,8 +14,6 @@ export interface StepScope {
   readonly endsAt: number;
   /** The steps that the run must wait for. These never reject. */
   readonly runningSteps: Set<Promise<unknown>>;
-  /** Set once the job's function has finished, after which no step may start. */
-  hasEnded?: true;
 }
 
 /** The scope is behind a function, so logging the run doesn't print the store. */

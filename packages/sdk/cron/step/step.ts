@@ -4,7 +4,7 @@ import { isAbortedByClose } from "../../core/lease/lease-state.ts";
 import { checkNamespace } from "../../core/lock-names-and-keys.ts";
 import { checkKnown, checkMs } from "../../core/validate-arguments.ts";
 import type { OnceOptions, OnceOutcome, OnceRun } from "../../once/index.ts";
-import { hasReadAborted, noteSkippedWork } from "../../runs/attempt/watch-for-early-stop.ts";
+import { hasSeenAbort, noteSkippedWork } from "../../runs/attempt/watch-for-early-stop.ts";
 import { checkText, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
 import { FailedResponse, findFailure } from "../../runs/results/detect-failure.ts";
 import type { Run } from "../job/handle-delivery.ts";
@@ -75,8 +75,6 @@ export async function step<T>(
     throw invalid(
       "step needs the run that Holdfast passed to the job, a name, and a function: step(run, name, fn).",
     );
-  if (scope.hasEnded)
-    throw invalid("a step can't start after its job has finished. Await every step in the job.");
   const { keepForMs = TASK_LIMITS.keepForMs.max, namespace } = checkKnown(
     options,
     ["keepForMs", "namespace"],
@@ -96,7 +94,7 @@ export async function step<T>(
       throw new Error(`the step ${JSON.stringify(name)} failed: ${failure.message}`, { cause: failure });
     if (failure) throw failure;
     // `once` only watches the step's own signal, but the function can also see the job's.
-    if (result === undefined && hasReadAborted(run.signal)) noteSkippedWork(signal);
+    if (result === undefined && hasSeenAbort(run.signal)) noteSkippedWork(signal);
     return result;
   }
 

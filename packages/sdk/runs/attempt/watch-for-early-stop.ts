@@ -2,17 +2,11 @@
 // apart. Listeners and reads of `reason` don't count, because a `fetch` that finished long ago still has both.
 
 const seenAborts = /* @__PURE__ */ new WeakSet<AbortSignal>();
-const abortsReadAsFlag = /* @__PURE__ */ new WeakSet<AbortSignal>();
 const signalsWithSkippedWork = /* @__PURE__ */ new WeakSet<AbortSignal>();
 
 /** Whether a function saw that its run had aborted. Takes the run's signal or its lease's. */
 export function hasSeenAbort(signal: AbortSignal): boolean {
   return seenAborts.has(signal);
-}
-
-/** Like `hasSeenAbort`, but ignores `throwIfAborted()`, after which code doesn't normally return. */
-export function hasReadAborted(runSignal: AbortSignal): boolean {
-  return abortsReadAsFlag.has(runSignal);
 }
 
 /** Notes that an abort kept part of a run from finishing, although its function didn't check this signal. */
@@ -31,14 +25,14 @@ export function watchForEarlyStop(runSignal: AbortSignal, leaseSignal: AbortSign
     const { get: readAborted } = Object.getOwnPropertyDescriptor(signal, "aborted") ?? {};
     // An old Worker keeps `aborted` in a plain property, which can't be watched.
     if (!readAborted) continue;
-    const check = (): boolean => {
+    const get = (): boolean => {
       const isAborted: boolean = readAborted();
       if (isAborted) seenAborts.add(runSignal).add(leaseSignal);
       return isAborted;
     };
-    Object.defineProperty(signal, "aborted", { get: () => check() && !!abortsReadAsFlag.add(runSignal) });
+    Object.defineProperty(signal, "aborted", { get });
     signal.throwIfAborted = () => {
-      if (check()) throw signal.reason;
+      if (get()) throw signal.reason;
     };
   }
 }
