@@ -60,8 +60,10 @@ it("the scheduled Lambda example reports a handler error to Lambda, and runs aga
   expect([await runtimes[1]?.invoke(EVENT), reports.length]).toEqual([SENT, 2]);
 });
 
-it("the scheduled Lambda example runs on every invocation if the event time is an unreplaced placeholder", async () => {
+it("the scheduled Lambda example fails without running if the event time is an unreplaced placeholder", async () => {
   const event = { ...EVENT, time: "<aws.scheduler.scheduled-time>" };
-  await Promise.all(runtimes.map(({ invoke }) => invoke(event)));
-  expect(new Set(reports).size).toBe(3);
+  expect(await runtimes[0]?.invoke(event)).toMatchObject({
+    error: { errorMessage: expect.stringContaining("manual") },
+  });
+  expect(reports).toEqual([]);
 });

@@ -27,7 +27,7 @@ export interface OtherSource {
   readonly fields: SourceFields;
   /** Whether both sources have the field, with different values. */
   differs(field: string): boolean;
-  /** Whether the app chose a namespace, which means that whoever else uses it shares its jobs on purpose. */
+  /** Whether the app chose a namespace, which means that anyone else who uses it shares its jobs on purpose. */
   readonly isNamespaceExplicit: boolean;
 }
 

@@ -13,7 +13,7 @@ import { type RecordedResponse, startRecording } from "./record-response.ts";
 import { toHeaders } from "./response-status-and-headers.ts";
 import type { OutputMethods } from "./send-response.ts";
 
-// Stores the response that was written, whoever wrote it, once it's complete.
+// Stores the response once it's complete, whether the handler or other code wrote it.
 
 export interface NodeHandlerCall {
   readonly response: ServerResponse;
