@@ -19,9 +19,10 @@ onRealEngine(`the limit of ${MAX_CALLS} Redis commands per cron script`, (f) => 
     const { cron } = cronClient(f);
     const now = Math.floor(Date.now() / HOUR_MS) * HOUR_MS;
     const since = new Date(now - 999 * HOUR_MS);
-    await cron.run({ job, occurrence: since }, () => 1);
+    const keepForMs = 2000 * HOUR_MS;
+    await cron.run({ job, occurrence: since, keepForMs }, () => 1);
     limitScripts();
-    const missed = await cron.missed(job, { schedule: "0 * * * *", since, graceMs: 0 });
+    const missed = await cron.missed(job, { schedule: "0 * * * *", since, graceMs: 0, keepForMs });
     expect(missed).toHaveLength(999);
     expect(f.gateway.faults.lastScript).toMatchObject({ stopped: false });
   });
