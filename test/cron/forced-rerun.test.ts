@@ -66,6 +66,19 @@ onEveryEngine("rerunning a cron occurrence", (f) => {
     expect(await cron.run({ job, ...options, force: true }, () => 2)).toMatchObject({ outcome: "ran" });
   });
 
+  it("a forced run from another time zone doesn't change which times can be forced", async () => {
+    const job = f.name();
+    const { cron } = cronClient(f);
+    await cron.run({ job, ...NIGHTLY, occurrence: RAN_AT }, () => 1);
+    const fromLaptop = { job, ...NIGHTLY, timeZone: "America/New_York", force: true };
+    await cron.run({ ...fromLaptop, occurrence: RAN_AT }, () => 2);
+    const invented = cron.run({ ...fromLaptop, occurrence: "2026-01-02T02:00:00-05:00" }, () => 3);
+    await expect(invented).rejects.toMatchObject({ code: "invalid-argument" });
+    expect(await cron.run({ ...fromLaptop, occurrence: MISSED_AT }, () => 4)).toMatchObject({
+      outcome: "ran",
+    });
+  });
+
   it("a forced run without a schedule doesn't shorten the TTL of the occurrence's record", async () => {
     const task = { job: f.name(), occurrence: new Date("2026-11-01T00:00:00Z") };
     const { cron } = cronClient(f);

@@ -1,5 +1,6 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { Json } from "../../packages/sdk/core/index.ts";
+import { type Run, step } from "../../packages/sdk/cron/index.ts";
 import { RUN_SOURCE, type RunSource } from "../../packages/sdk/cron/job/run-source.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { cronClient, startRun, throwing } from "./client-helpers.ts";
@@ -93,6 +94,22 @@ onEveryEngine("a delivery's source", (f) => {
     await cron.run({ ...task, ...from("staging") }, throwing("down"));
     expect(await cron.run({ ...task, ...from("shop") }, () => 1)).toMatchObject({ outcome: "ran" });
     expect(await cron.run({ ...task, ...from("shop") }, () => 2)).toMatchObject(DUPLICATE);
+  });
+
+  it("can't use the steps of another source's failed attempt, which that source can still resume", async () => {
+    const task = newTask();
+    const { cron } = cronClient(f);
+    const charge = vi.fn(() => "ch_1");
+    const email = vi.fn().mockImplementationOnce(throwing("mail is down"));
+    async function bill(run: Run) {
+      await step(run, "charge", charge);
+      await step(run, "email", email);
+    }
+    await expect(cron.run({ ...task, ...from("staging") }, bill)).rejects.toThrow("mail is down");
+    for (let delivery = 0; delivery < 2; delivery++)
+      await expect(cron.run({ ...task, ...from("shop") }, bill)).rejects.toMatchObject(CONFLICT);
+    expect(await cron.run({ ...task, ...from("staging") }, bill)).toMatchObject({ outcome: "ran" });
+    expect([charge.mock.calls.length, email.mock.calls.length]).toEqual([1, 2]);
   });
 
   const holdfastSource = { platform: "cloud", project: "shop" };

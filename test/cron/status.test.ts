@@ -172,8 +172,9 @@ onEveryEngine("the status of a job", (f) => {
   it("keeps missedAfterMs until a run passes another value", async () => {
     const job = f.name();
     const { cron } = cronClient(f);
+    let hoursAgo = 4;
     async function settingAfter(options: Partial<CronRunOptions>) {
-      await cron.run({ job, schedule: HOURLY, timeZone: "UTC", force: true, ...options }, () => 1);
+      await cron.run({ job, schedule: HOURLY, occurrence: hour(hoursAgo--), ...options }, () => 1);
       return (await historyOf(job)).missedAfterMs;
     }
     expect(await settingAfter({ missedAfterMs: 5000 })).toBe(5000);

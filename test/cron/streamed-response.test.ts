@@ -39,6 +39,13 @@ it("fails the run with the stream's error", async () => {
   expect(await cron.run(TASK, () => {})).toMatchObject({ outcome: "ran", attempt: 2 });
 });
 
+it("fails the run if a bare stream fails, and otherwise returns its whole content", async () => {
+  const cron = createCron({ store: memoryStore() });
+  await expect(cron.run(TASK, () => streamOf(throwing("broken")).body)).rejects.toThrow("broken");
+  const outcome = await cron.run(TASK, () => streamOf(() => {}).body);
+  expect(outcome.outcome === "ran" && (await new Response(outcome.result).text())).toBe("done");
+});
+
 it("makes a wrapper respond with 500 if the stream fails", async () => {
   vi.spyOn(console, "error").mockImplementation(() => {});
   const options = { store: memoryStore(), env: { CRON_SECRET: "secret" } };

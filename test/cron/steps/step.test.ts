@@ -209,7 +209,7 @@ type Options = { store: ReturnType<typeof memoryStore>; namespace: string };
 const request = () =>
   new Request("https://app.example/cron", { headers: { authorization: "Bearer secret" } });
 
-it.each<[string, (job: (run: Run) => Promise<void>, options: Options) => Promise<unknown>]>([
+const DELIVERIES: [string, (job: (run: Run) => Promise<void>, options: Options) => Promise<unknown>][] = [
   ["createCron with locks", (job, o) => createCron({ ...o, locks: createLocks(o) }).run(TASK, job)],
   [
     "createCronOver",
@@ -239,18 +239,47 @@ it.each<[string, (job: (run: Run) => Promise<void>, options: Options) => Promise
         o,
       )({ time: new Date().toISOString(), resources: [`${RULE_ARN_PREFIX}billing`] }, contextFor(30_000)),
   ],
-])("records a step in the store and namespace of %s", async (_, deliver) => {
+];
+
+it.each(DELIVERIES)("records a step in the store and namespace of %s", async (_, deliver) => {
   vi.stubEnv("CRON_SECRET", "secret");
   const options = { store: memoryStore(), namespace: "app" };
   let key = "none";
   await deliver(async (run) => {
     key = `${run.job}:${run.occurrence}:a`;
-    await platforms.step(run, "a", () => "done");
+    await platforms.step(run, "a", () => "done", { namespace: "app" });
   }, options);
   expect(await createOnce(options).peek(key)).toMatchObject({ result: "done" });
 });
 
+it.each(DELIVERIES)("%s reports a failure if a step fails after the job has returned", async (_, deliver) => {
+  vi.stubEnv("CRON_SECRET", "secret");
+  vi.spyOn(console, "error").mockImplementation(() => {});
+  async function isReportedAsFailure(charge: () => unknown) {
+    const job = async (run: Run) => void step(run, "a", charge, { namespace: "app" }).catch(() => {});
+    return deliver(job, { store: memoryStore(), namespace: "app" }).then(
+      (result) => result instanceof Response && !result.ok,
+      (error: Error) => error.message === "declined",
+    );
+  }
+  expect(await isReportedAsFailure(throwing("declined"))).toBe(true);
+  expect(await isReportedAsFailure(() => "ch_1")).toBe(false);
+});
+
+it("succeeds if the job handles a step's failure before it returns", async () => {
+  const job = (run: Run) => step(run, "a", throwing("declined")).catch(() => "handled");
+  expect(await newCron().run(TASK, job)).toMatchObject({ outcome: "ran", result: "handled" });
+});
+
 onEveryEngine("parallel steps", () => {
+  it("report the job's error if another step hangs until the time limit", async () => {
+    const cron = newCron();
+    const hang = hangAfter(() => {});
+    const job = (run: Run) => Promise.all([step(run, "a", hang), step(run, "b", throwing("declined"))]);
+    await expect(cron.run({ ...TASK, lockAtMostForMs: MINUTE_MS }, job)).rejects.toThrow("declined");
+    expect(await cron.history(TASK.job)).toMatchObject([{ error: expect.stringContaining("declined") }]);
+  });
+
   it("keep the run going after one has failed, until the others have finished", async () => {
     const events: string[] = [];
     const slowTenant = async (run: Run) => {
@@ -265,15 +294,20 @@ onEveryEngine("parallel steps", () => {
   });
 });
 
-it("a step's key includes its namespace option if the job's backend doesn't reveal one", async () => {
-  async function keyIn(namespace: string) {
+it("a step requires a namespace for its key if the job's backend doesn't reveal one", async () => {
+  async function keyIn(namespace?: string) {
     const store = memoryStore();
-    const backend = { commands: storeCommands(store, namespace), locks: createLocks({ store, namespace }) };
-    const job = (run: Run) => step(run, "charge", ({ idempotencyKey }) => idempotencyKey, { namespace });
+    const backend = { commands: storeCommands(store, "holdfast"), locks: createLocks({ store }) };
+    const options = namespace ? { namespace } : {};
+    const job = (run: Run) => step(run, "charge", ({ idempotencyKey }) => idempotencyKey, options);
     return createCronOver(backend)
       .run(TASK, job)
       .then((outcome) => outcome.outcome === "ran" && outcome.result);
   }
   const keys = [await keyIn("shop"), await keyIn("courses"), await keyIn("shop")];
   expect(keys.map((key) => key === keys[0])).toEqual([true, false, true]);
+  await expect(keyIn()).rejects.toMatchObject({
+    code: "invalid-argument",
+    message: expect.stringContaining("needs a namespace"),
+  });
 });

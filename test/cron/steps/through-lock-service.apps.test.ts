@@ -12,8 +12,8 @@ it("skips a finished step when a job is retried through the lock service", async
   const charge = vi.fn(() => "ch_1");
   const email = vi.fn((id: string) => `sent ${id}`).mockImplementationOnce(throwing("mail is down"));
   async function bill(run: Run) {
-    const id = await step(run, "charge", charge);
-    return step(run, "email", () => email(id));
+    const id = await step(run, "charge", charge, { namespace: "shop" });
+    return step(run, "email", () => email(id), { namespace: "shop" });
   }
   await expect(cron.run(task, bill)).rejects.toThrow("mail is down");
   expect(await cron.run(task, bill)).toMatchObject({ result: "sent ch_1" });

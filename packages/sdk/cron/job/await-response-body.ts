@@ -4,15 +4,22 @@ import { cloneAndRetain } from "../../runs/results/clone-request-or-response.ts"
 
 /** The body waits in memory until the run ends, and a Worker has only 128 MB. */
 const MAX_BUFFERED_MIB = 16;
+/** A wrapper sends the stream that it got from here, so `cron.run` must not lock that one to read it again. */
+const bufferedStreams = /* @__PURE__ */ new WeakSet<ReadableStream>();
 
 /**
- * Waits for a returned response's body to end, because a job can do its work while it streams. Returns `result`, whose
- * body is then buffered, or a copy without a body if that's too large.
+ * Waits for a returned response's body or a bare stream to end, because a job can do its work while it streams. Returns
+ * `result` with its body buffered, or without a body if that's too large.
  *
  * @param signal - Cancels the body.
  * @throws The stream's error.
  */
 export async function awaitResponseBody<T>(result: T, signal?: AbortSignal): Promise<T> {
+  if (result instanceof ReadableStream && !result.locked && !bufferedStreams.has(result)) {
+    const { body } = await awaitResponseBody(new Response(result), signal);
+    if (body) bufferedStreams.add(body);
+    return body as T;
+  }
   if (!isResponse(result) || !isUnreadStream(result)) return result;
   // Read a clone, because a framework may send the original instead of what the run returns.
   const reader = (cloneAndRetain<Response>(result).body as ReadableStream<Uint8Array>).getReader();

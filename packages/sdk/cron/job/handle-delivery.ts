@@ -14,7 +14,7 @@ import type { JobContext } from "./lock-and-start-separately.ts";
 import { type ParsedRunOptions, parseRunOptions, replanCollidingRun } from "./parse-run-options.ts";
 import { reopenOccurrence } from "./reopen-occurrence.ts";
 import type { CronRunOptions } from "./run-options.ts";
-import { rejectOtherSource } from "./run-source.ts";
+import { RUN_SOURCE, rejectOtherSource, type WithRunSource } from "./run-source.ts";
 import { findUnnormalizedResult } from "./unnormalized-result.ts";
 
 /** The argument passed to a job's function. */
@@ -55,7 +55,7 @@ export async function handleDelivery<T>(
     runResult = await executeParsedRun();
   }
   const { task } = parsedRun;
-  rejectOtherSource(context, task, parsedRun.origin.source, runResult);
+  if ("metadata" in runResult) rejectOtherSource(context, task, parsedRun.origin.source, runResult.metadata);
   const outcome = { ...task, ...toDeliveryOutcome(runResult, parsedRun, nowEpochMs) };
   if (outcome.outcome === "skipped") context.emit({ type: "run-skipped", task, why: outcome.why });
   if (runResult.state === "exhausted") context.emit({ type: "run-skipped", task, why: "exhausted" });
@@ -81,9 +81,14 @@ async function runOccurrence<T>(
   const scheduledAt = scheduledEpochMs === undefined ? undefined : new Date(scheduledEpochMs);
   const onAttemptStarted = (attemptNumber: number, previousScheduledAt: number | null) =>
     reportMissedRuns(context, parsedRun, attemptNumber, previousScheduledAt);
+  const plan: TaskPlan & WithRunSource = {
+    ...parsedRun.plan,
+    onFirstAttempt: onAttemptStarted,
+    [RUN_SOURCE]: parsedRun.origin.source,
+  };
   return executeOccurrence(
     context,
-    { ...parsedRun.plan, onFirstAttempt: onAttemptStarted },
+    plan,
     // Spreading would take the signal and lease on the function's behalf.
     (attempt) => fn(Object.assign(attempt, parsedRun.task, { scheduledAt })),
   );

@@ -1,3 +1,5 @@
+import { onAbort } from "../../core/abort-signals.ts";
+import { actualLossSignal } from "../../core/lease/actual-loss-signal.ts";
 import { type FailedAttempt, runAttempt, type StartedAttempt } from "../../runs/attempt/run-attempt.ts";
 import type { Attempt, AttemptResult, TaskPlan } from "../../runs/attempt/task-plan.ts";
 import { hasSeenAbort } from "../../runs/attempt/watch-for-early-stop.ts";
@@ -6,7 +8,7 @@ import { isResponse } from "../../runs/results/classify-response.ts";
 import { encodeResult } from "../../runs/results/serialize-result.ts";
 import { ThrownRedirectOr404 } from "../../runs/results/thrown-redirect-or-404.ts";
 import { awaitResponseBody } from "./await-response-body.ts";
-import { STEP_SCOPE, type StepScope, type WithStepScope } from "./step-scope.ts";
+import { awaitSteps, STEP_SCOPE, type StepScope, type WithStepScope } from "./step-scope.ts";
 
 interface JobCall<T> {
   readonly context: RunsClientContext;
@@ -21,7 +23,7 @@ export async function runJobAttempt<T>(
   endsAt: number,
   previousFailure?: FailedAttempt,
 ): Promise<AttemptResult<T>> {
-  const scope: StepScope = { context, plan, endsAt, runningSteps: new Set() };
+  const scope: StepScope = { context, plan, endsAt, runningSteps: new Set(), stepErrors: [] };
   const stepScope: WithStepScope = { [STEP_SCOPE]: () => scope };
   const attemptEnd = new AbortController();
 
@@ -30,15 +32,19 @@ export async function runJobAttempt<T>(
     const hadSeenAbort = hasSeenAbort(startedAttempt.lease.signal);
     const result = await awaitResponseBody(returned, attemptEnd.signal);
     // A stream that sees the abort and ends is like a function that sees it and returns nothing.
-    return !hadSeenAbort && isResponse(result) && hasSeenAbort(startedAttempt.lease.signal)
-      ? (undefined as T)
-      : result;
+    const isStream = isResponse(result) || result instanceof ReadableStream;
+    const wasCutShort = isStream && !hadSeenAbort && hasSeenAbort(startedAttempt.lease.signal);
+    await awaitSteps(attempt);
+    return wasCutShort ? (undefined as T) : result;
   }
 
   /** If one of several parallel steps fails, the others are still working, and need the lock and the process. */
   const runWithSteps = (attempt: Attempt): Promise<T> =>
-    runToEnd(attempt).finally(async () => {
-      while (scope.runningSteps.size > 0) await Promise.all(scope.runningSteps);
+    runToEnd(attempt).catch(async (error: unknown) => {
+      // If a step hangs, report the job's own error instead of the loss that follows.
+      const lost = new Promise<void>((resolve) => onAbort(actualLossSignal(startedAttempt.lease), resolve));
+      await Promise.race([lost, awaitSteps(attempt).catch(() => {})]);
+      throw error;
     });
 
   const toStoredResult = (result: unknown) =>

@@ -2,7 +2,6 @@ import { MAX_METADATA_LENGTH } from "../../core/argument-limits.ts";
 import { HoldfastError, type Json } from "../../core/index.ts";
 import { processEnv } from "../../core/platform-and-env.ts";
 import { DEFAULT_NAMESPACE, readNamespaceVariable } from "../../core/store/env-vars.ts";
-import type { TaskRunResult } from "../../runs/attempt/task-plan.ts";
 import type { RunsClientContext } from "../../runs/client-context.ts";
 import type { JobTask } from "../schedule/occurrence.ts";
 
@@ -60,14 +59,14 @@ export function readSource(metadata: unknown, platform: string): SourceFields | 
   return fields?.platform === platform ? fields : undefined;
 }
 
-/** @throws HoldfastError `kind-mismatch` if the delivery would be skipped because of a run from another source. */
+/** @throws HoldfastError `kind-mismatch` if the run whose work this delivery would skip came from another source. */
 export function rejectOtherSource(
   { namespace }: RunsClientContext,
   { job, occurrence }: JobTask,
   source: RunSource | undefined,
-  runResult: TaskRunResult<unknown>,
+  otherRunMetadata: unknown,
 ): void {
-  const fields = source && "metadata" in runResult && readSource(runResult.metadata, source.platform);
+  const fields = source && readSource(otherRunMetadata, source.platform);
   if (!fields) return;
   const conflict = source.findConflict({
     fields,

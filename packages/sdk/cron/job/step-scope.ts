@@ -1,5 +1,6 @@
 import type { TaskPlan } from "../../runs/attempt/task-plan.ts";
 import type { RunsClientContext } from "../../runs/client-context.ts";
+import type { WithRunSource } from "./run-source.ts";
 
 // All that a job does for its steps. It imports no code, so jobs without steps don't bundle `once`.
 
@@ -9,14 +10,31 @@ export const STEP_SCOPE: unique symbol = /* @__PURE__ */ Symbol.for("holdfast.st
 /** What a step inherits from its job. */
 export interface StepScope {
   readonly context: RunsClientContext;
-  readonly plan: TaskPlan;
+  readonly plan: TaskPlan & WithRunSource;
   /** The job's time limit, as a `clock.now()` timestamp. */
   readonly endsAt: number;
   /** The steps that the run must wait for. These never reject. */
   readonly runningSteps: Set<Promise<unknown>>;
+  /** The errors of the steps that have failed, in order. */
+  readonly stepErrors: unknown[];
+  /** Set by the attempt's first step. */
+  sourceCheck?: Promise<void>;
 }
 
 /** The scope is behind a function, so logging the run doesn't print the store. */
 export interface WithStepScope {
   readonly [STEP_SCOPE]?: () => StepScope;
+}
+
+/**
+ * Waits for a run's steps, including any that start meanwhile.
+ *
+ * @throws The error of the first one to fail, which the job's function can't report because it has already returned.
+ */
+export async function awaitSteps(run: object): Promise<void> {
+  const scope = (run as WithStepScope)[STEP_SCOPE]?.();
+  if (!scope) return;
+  const earlierErrorCount = scope.stepErrors.length;
+  while (scope.runningSteps.size > 0) await Promise.all(scope.runningSteps);
+  if (scope.stepErrors.length > earlierErrorCount) throw scope.stepErrors[earlierErrorCount];
 }

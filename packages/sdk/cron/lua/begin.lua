@@ -13,7 +13,7 @@
 --       | {"stale", now}: a later attempt has started
 --       | {"mismatch", now}: the task has a different fingerprint
 --       | {"newer", now}: a record uses a newer format
---       `details` are those of the run that succeeded or is running (lib/run-history.lua), or "".
+--       `details` describe the run that succeeded or is running (lib/run-history.lua), or are "".
 --
 -- Atomic so that only one of two concurrent calls starts an attempt. A call that ends here is also added to
 -- the job's history atomically.

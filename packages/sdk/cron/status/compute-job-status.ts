@@ -80,7 +80,7 @@ function findDueRun({ runs, now }: JobHistory, lastDueAt: number): RunRecord | u
   );
 }
 
-/** Returns the latest failed or abandoned run whose scheduled time is after that of every success. */
+/** Returns the latest failed or abandoned run that was scheduled later than every successful run. */
 function findFailureBeforeBackfill(history: JobHistory): RunRecord | undefined {
   const { runs, now } = history;
   const successCutoffTime = findSuccessCutoff(history) ?? Number.POSITIVE_INFINITY;

@@ -9,6 +9,7 @@ import { checkText, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
 import { FailedResponse, findFailure } from "../../runs/results/detect-failure.ts";
 import type { Run } from "../job/handle-delivery.ts";
 import { STEP_SCOPE, type StepScope, type WithStepScope } from "../job/step-scope.ts";
+import { checkStepSource } from "./check-step-source.ts";
 import { createStepClient } from "./create-step-client.ts";
 import { deriveIdempotencyKey } from "./derive-idempotency-key.ts";
 
@@ -33,8 +34,8 @@ export interface StepOptions {
    */
   readonly keepForMs?: number;
   /**
-   * The namespace to include in `idempotencyKey` if the job uses the lock service, which doesn't reveal its own. Set it if
-   * other apps or tenants have the same job name and provider account. Default: the job's namespace, or else `holdfast`.
+   * The namespace to include in `idempotencyKey`, so that apps with the same job name and provider account get different
+   * keys. Required with `createCronOver`, whose backend doesn't reveal its namespace. Otherwise, the job's is used.
    */
   readonly namespace?: string;
 }
@@ -47,14 +48,17 @@ export interface StepOptions {
  * The step uses the job's store, namespace, time limit, and shutdown. If an earlier attempt still holds the step, as
  * after a crash, this call waits for it. A step takes about two requests, which don't count toward `maxRequests`.
  *
+ * Await every step. If one is still running when the job returns, the run waits for it, and fails if it fails.
+ *
  * @param run - The run that `cron.run` or a platform wrapper passed to the job.
  * @param name - Identifies the step within its job. In a loop, include the item's ID. The step's `once` key is
  * `job:occurrence:name`, which can have up to 400 UTF-16 code units.
  * @throws The error that the function threw or returned. If it returned a failed response or `{ data: null, error }`,
  * the error's `cause` has that value as `response`.
  * @throws The reason from `run.signal`, if it aborted before the step started, or the step saw that and returned nothing.
- * @throws HoldfastError `invalid-argument` for invalid arguments, or `unavailable` if the store doesn't respond. In
- * these cases, the function didn't run.
+ * @throws HoldfastError `invalid-argument` for invalid arguments, `unavailable` if the store doesn't respond, or
+ * `kind-mismatch` if another source, such as staging, attempted the occurrence first. In these cases, the function
+ * didn't run.
  * @example
  * ```ts
  * await cron.run({ job: "billing", schedule: "0 2 1 * *", timeZone: "UTC" }, async (run) => {
@@ -84,8 +88,13 @@ export async function step<T>(
   checkMs("keepForMs", keepForMs, TASK_LIMITS.keepForMs.min, TASK_LIMITS.keepForMs.max);
   const key = `${run.job}:${run.occurrence}:${checkText("name", name, TASK_LIMITS.keyLength)}`;
   const keyNamespace = scope.context.namespace?.current() ?? namespace;
+  if (keyNamespace === undefined)
+    throw invalid(
+      "with createCronOver, step needs a namespace that's unique to this app and environment, so that its " +
+        'idempotency keys differ from those of other apps: step(run, name, fn, { namespace: "shop-production" }).',
+    );
 
-  async function runStep({ signal, interrupted }: OnceRun): Promise<T> {
+  const runStep = async ({ signal, interrupted }: OnceRun): Promise<T> => {
     const idempotencyKey = await deriveIdempotencyKey(keyNamespace, key);
     const result = await fn({ signal, interrupted, idempotencyKey });
     const failure = findFailure(result);
@@ -96,11 +105,11 @@ export async function step<T>(
     // `once` only watches the step's own signal, but the function can also see the job's.
     if (result === undefined && hasSeenAbort(run.signal)) noteSkippedWork(signal);
     return result;
-  }
+  };
 
-  const pendingOutcome = runWithinJob(scope, run.signal, key, runStep, keepForMs);
+  const pendingOutcome = runWithinJob(scope, run, key, runStep, keepForMs);
   const settled: Promise<unknown> = pendingOutcome
-    .catch(() => {})
+    .catch((error: unknown) => scope.stepErrors.push(error))
     .then(() => scope.runningSteps.delete(settled));
   scope.runningSteps.add(settled);
   const outcome = await pendingOutcome;
@@ -112,11 +121,12 @@ export async function step<T>(
 /** Checks `reason` and gives `once` its own signal, because a read of `aborted` counts as the app seeing the abort. */
 async function runWithinJob<T>(
   scope: StepScope,
-  jobSignal: AbortSignal,
+  run: Run,
   key: string,
   fn: (run: OnceRun) => Promise<T>,
   keepForMs: number,
 ): Promise<OnceOutcome<T>> {
+  const jobSignal = run.signal;
   const once = createStepClient(scope.context);
   const controller = new AbortController();
   const stopListening = onAbort(jobSignal, () => {
@@ -125,6 +135,8 @@ async function runWithinJob<T>(
     if (isAbortedByClose(jobSignal)) scope.context.background(once.close({ until: controller.signal }));
   });
   try {
+    scope.sourceCheck ??= checkStepSource(scope, run);
+    await scope.sourceCheck;
     if (jobSignal.reason !== undefined) throw jobSignal.reason;
     return await once(key, fn, { ...inheritLimits(scope), keepForMs, signal: controller.signal });
   } catch (error) {

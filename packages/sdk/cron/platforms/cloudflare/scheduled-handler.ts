@@ -4,11 +4,8 @@ import { MAX_CLOUDFLARE_WAIT_REQUESTS } from "../../job/delivery-origin.ts";
 import { parseSchedule } from "../../schedule/parse-schedule.ts";
 import { warmUpScheduleParser } from "../../schedule/warm-up-parser.ts";
 import { type CloudflareContext, runAndAwaitBackgroundWork } from "../await-wait-until-promises.ts";
-import {
-  type CronHandlerOptions,
-  createInvocationHandler,
-  type ScheduledRun,
-} from "../create-invocation-handler.ts";
+import { createInvocationHandler, type ScheduledRun } from "../create-invocation-handler.ts";
+import type { CronHandlerOptions } from "../handler-options.ts";
 import { requireDone } from "../outcome-to-http-response.ts";
 import { type CloudflareTrigger, fromCloudflare } from "./identify-occurrence.ts";
 import { chooseTtlMs, TRIGGER_TIME_LIMIT_MS } from "./lease-limits.ts";
@@ -150,9 +147,9 @@ function createJobHandler(job: string, fn: AnyJobFunction, options: AnyOptions =
     const client = { ...storeOptions, env: env as object, host: "cloudflare", waitUntil };
     const outcome = await handleInvocation(
       { client, run, origin: { maxWaitRequests: MAX_CLOUDFLARE_WAIT_REQUESTS } },
-      (scheduledRun, awaitStream) =>
+      (scheduledRun, awaitWork) =>
         runAndAwaitBackgroundWork(ctx, async (trackedCtx) =>
-          awaitStream(await fn.call(this, mergeRunWithController(scheduledRun, trigger), env, trackedCtx)),
+          awaitWork(await fn.call(this, mergeRunWithController(scheduledRun, trigger), env, trackedCtx)),
         ),
     );
     requireDone(outcome);

@@ -108,10 +108,10 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
       reportedTimeLimit,
     };
     let handlerPromise: Promise<unknown> | undefined;
-    const pendingOutcome = handleInvocation(invocation, (run, awaitStream) => {
+    const pendingOutcome = handleInvocation(invocation, (run, awaitWork) => {
       handlerPromise = awaitWorkerBackgroundWork(incomingRequest, rest, async (handlerRest) => {
         const returnValue = await handler(attachRunProperty(requestOrContext, run), ...handlerRest);
-        return awaitStream(pickHandlerResult(returnValue, incomingRequest));
+        return awaitWork(pickHandlerResult(returnValue, incomingRequest));
       });
       return requireSuccess(handlerPromise);
     });

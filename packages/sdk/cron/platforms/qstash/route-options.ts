@@ -1,7 +1,7 @@
 import { invalid } from "../../../core/errors.ts";
 import type { Store } from "../../../core/store/store.ts";
 import { checkObject } from "../../../core/validate-arguments.ts";
-import type { CronHandlerOptions } from "../create-invocation-handler.ts";
+import type { CronHandlerOptions } from "../handler-options.ts";
 
 /** Options for `withQStash`. There's no `backoff`, because QStash handles retries. */
 export interface QStashOptions extends Omit<CronHandlerOptions, "backoff"> {
