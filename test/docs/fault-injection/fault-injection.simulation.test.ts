@@ -25,9 +25,11 @@ const DATABASE_FAULTS = {
 } as const;
 const NO_ANSWER_MS = 10 * 60_000;
 
+/** A recipe that doesn't load fails only its own tests. */
+const failWhenRun = (error: unknown) => () => Promise.reject(error);
 const recipes = await Promise.all(
   Object.entries(RECIPES).map(
-    async ([address, row]) => [address, row, await loadRecipe(address, row)] as const,
+    async ([address, row]) => [address, row, await loadRecipe(address, row).catch(failWhenRun)] as const,
   ),
 );
 type Run = (typeof recipes)[number][2];

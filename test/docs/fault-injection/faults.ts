@@ -2,7 +2,7 @@ import { expect, vi } from "vitest";
 import { DAY_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { sourcesAt } from "./code-samples.ts";
 import { PROVIDER_ERROR_MESSAGE, type Provider, sleep } from "./mock-external-service.ts";
-import type { RecipeSpec } from "./recipe-guarantees.ts";
+import type { RecipeSpec } from "./recipes/recipe-spec.ts";
 import { Caller } from "./simulated-callers.ts";
 
 export type DatabaseState = "up" | "50 ms away" | "down" | "out of quota";

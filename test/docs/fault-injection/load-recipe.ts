@@ -3,7 +3,7 @@ import { join } from "node:path";
 import ts from "typescript-api";
 import { ENTRIES } from "../../../scripts/package/entries.ts";
 import { ROOT, sourcesAt } from "./code-samples.ts";
-import type { RecipeSpec } from "./recipe-guarantees.ts";
+import type { RecipeSpec } from "./recipes/recipe-spec.ts";
 
 /** A recipe's top-level declarations and default export. */
 // biome-ignore lint/suspicious/noExplicitAny: recipes are compiled at runtime. snippets.tools.test.ts checks their types.

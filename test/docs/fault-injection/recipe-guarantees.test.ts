@@ -1,17 +1,16 @@
 import { expect, it } from "vitest";
 import { PAGES, read, SOURCES, type Source, sourcesAt } from "./code-samples.ts";
-import { EXCLUDED_SAMPLES } from "./excluded-samples.ts";
-import { RECIPES } from "./recipe-guarantees.ts";
+import { EXCLUDED_SAMPLES, RECIPES } from "./recipe-guarantees.ts";
 
-const addresses = [...Object.keys(RECIPES), ...Object.values(EXCLUDED_SAMPLES).flat()];
+const addresses = [...Object.keys(RECIPES), ...EXCLUDED_SAMPLES];
 const placeOf = ({ file, line }: Source) => `${file}:${line}`;
 
-it("every code block and example in the docs is listed in recipe-guarantees.ts or excluded-samples.ts", () => {
+it("every code block and example in the docs is listed in the recipes folder", () => {
   const listed = new Set(addresses.flatMap(sourcesAt));
   expect(SOURCES.filter((source) => !listed.has(source)).map(placeOf)).toEqual([]);
 });
 
-it("each entry in recipe-guarantees.ts and excluded-samples.ts matches exactly one code block or file", () => {
+it("each entry in the recipes folder matches exactly one code block or file", () => {
   expect(addresses.filter((address) => sourcesAt(address).length !== 1)).toEqual([]);
 });
 

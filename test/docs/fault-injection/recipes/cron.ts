@@ -1,0 +1,83 @@
+import { work } from "../mock-external-service.ts";
+import {
+  callHonoApp,
+  callVercelFunction,
+  callWithEvent,
+  callWorker,
+  DAILY_CRON,
+  fireCronTick,
+  fireCronTrigger,
+  get,
+  invokeLambda,
+  post,
+  scheduledAt,
+} from "../simulated-callers.ts";
+import type { ExcludedSamples, Recipes } from "./recipe-spec.ts";
+import {
+  asScript,
+  edit,
+  insertWorkBefore,
+  job,
+  neverRetries,
+  once,
+  runsUnlocked,
+  serialized,
+  shortDedupe,
+  skipFault,
+  skipsDuplicates,
+  workInAsyncBlock,
+} from "./recipe-spec.ts";
+
+const pollingJob = { ...neverRetries, ...skipsDuplicates, ...runsUnlocked, ...shortDedupe };
+/** The sample runs in the background, but the scenarios need its result. */
+const awaitCatchUp = { edits: { "createCron()": "await createCron()", ".catch(console.error)": "" } };
+const dailySchedule = edit("* * * * * *", DAILY_CRON);
+
+// biome-ignore format: a line for each recipe
+export const recipes: Recipes = {
+  "examples/aws-lambda/src/on-schedule.ts": job(invokeLambda, { queuesRuns: true }),
+  "examples/cloudflare-worker/src/scheduled.ts": job(fireCronTrigger),
+  "examples/deno-deploy/cron.ts": job(fireCronTick, edit("* * * * *", DAILY_CRON)),
+  "examples/next/app/cron/report/route.ts": job(get),
+  "examples/next/app/qstash/report/route.ts": once(post),
+  "examples/schedulers/src/croner.ts": job(fireCronTick, dailySchedule, skipsDuplicates),
+  "examples/schedulers/src/node-cron.ts": job(fireCronTick, dailySchedule, skipsDuplicates),
+  "examples/schedulers/src/qstash.ts": once(callWorker),
+  "cron-fire": job((app) => app.fire(), workInAsyncBlock, skipsDuplicates),
+  "cron-steps": job((app) => app.billTenant("acme"), insertWorkBefore("// Send"), edit("0 2 1 * *", DAILY_CRON), skipsDuplicates),
+  "occurrences-fired-by": job((app) => app.report(DAILY_CRON), workInAsyncBlock, skipsDuplicates),
+  "cron-node-takeover": job(fireCronTick, workInAsyncBlock, edit(", { timezone: nightly.timeZone }", "")),
+  "cron-eventbridge-tenants": job(invokeLambda, insertWorkBefore("// Send"), edit("event.tenant", '"acme"'), { queuesRuns: true }),
+  "cron-missed-after-ms": job(get),
+  "cron-catch-up": job(asScript, workInAsyncBlock, neverRetries, awaitCatchUp),
+  "cron-cloudflare-is-first": job(fireCronTrigger, pollingJob),
+  "cron-cloudflare-add-totals": job(fireCronTrigger, edit("0 3 * * *", DAILY_CRON)),
+  "cron-cloudflare-resume": job(fireCronTrigger, edit("0 2 1 * *", DAILY_CRON), edit('"acme", "globex"', '"acme"'), insertWorkBefore("// Charge")),
+  "cron-cloudflare-rerun": serialized(
+    (app) => app.rerun(scheduledAt().toISOString(), work, process.env, { waitUntil() {} }),
+    // `force` needs an occurrence that's recorded or scheduled.
+    edit('job: "report",', `job: "report", schedule: "${DAILY_CRON}", timeZone: "UTC",`),
+  ),
+  "cron-node-nest": job((app) => new app.ReportService().sendReports(), workInAsyncBlock, skipsDuplicates),
+  "cron-node-sync": job((app) => app.sync(), workInAsyncBlock, skipsDuplicates, neverRetries, shortDedupe),
+  "cron-qstash-hono": once(callHonoApp("/report")),
+  "cron-vercel-route": job(get, insertWorkBefore("return Response")),
+  "cron-vercel-find-task": job(get),
+  "cron-vercel-is-first": job(get, pollingJob, skipFault("the work is slow", "A slow poll may meet the next one.")),
+  "cron-vercel-after": job(async (app, caller) => (await get(app, caller)) && app.registered()),
+  "cron-vercel-from-vercel": job((app) => app.cleanUp({ name: "cleanup", scheduledAt: scheduledAt() }), workInAsyncBlock),
+  "cron-vercel-res-end": job(callVercelFunction, insertWorkBefore("res.end")),
+  "cron-vercel-sveltejs": job(callWithEvent("GET")),
+};
+
+export const excluded: ExcludedSamples = {
+  "It only shows what a call answers, and snippets.tools.test.ts runs it.": [
+    "occurrences-deliver",
+    "cron-status",
+    "cron-never-fired",
+  ],
+  "It sets something up, and has no work of its own.": [
+    "cron-create-cron-over",
+    "cron-vercel-handle-schedule",
+  ],
+};
