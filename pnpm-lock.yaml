@@ -329,6 +329,28 @@ importers:
         specifier: 1.2.19
         version: 1.2.19
 
+  examples/recipes:
+    dependencies:
+      '@upstash/redis':
+        specifier: 'catalog:'
+        version: 1.39.0
+      ai:
+        specifier: 7.1.5
+        version: 7.1.5(zod@4.6.7)
+      holdfast:
+        specifier: workspace:*
+        version: link:../..
+      hono:
+        specifier: 'catalog:'
+        version: 4.13.19
+      zod:
+        specifier: 'catalog:'
+        version: 4.6.7
+    devDependencies:
+      '@types/node':
+        specifier: 24.19.2
+        version: 24.19.2
+
   examples/schedulers:
     dependencies:
       croner:
