@@ -88,11 +88,12 @@ onEveryEngine("a delivery's source", (f) => {
     expect(await cron.run({ ...task, ...from("shop") }, () => 2)).toMatchObject(DUPLICATE);
   });
 
-  it("takes over an occurrence that failed at another source", async () => {
+  it("takes over an occurrence that failed at another source before any step", async () => {
     const task = { ...newTask(), throwOnFailure: false };
     const { cron } = cronClient(f);
     await cron.run({ ...task, ...from("staging") }, throwing("down"));
-    expect(await cron.run({ ...task, ...from("shop") }, () => 1)).toMatchObject({ outcome: "ran" });
+    const job = (run: Run) => step(run, "charge", () => 1);
+    expect(await cron.run({ ...task, ...from("shop") }, job)).toMatchObject({ outcome: "ran" });
     expect(await cron.run({ ...task, ...from("shop") }, () => 2)).toMatchObject(DUPLICATE);
   });
 
@@ -106,8 +107,10 @@ onEveryEngine("a delivery's source", (f) => {
       await step(run, "email", email);
     }
     await expect(cron.run({ ...task, ...from("staging") }, bill)).rejects.toThrow("mail is down");
-    for (let delivery = 0; delivery < 2; delivery++)
-      await expect(cron.run({ ...task, ...from("shop") }, bill)).rejects.toMatchObject(CONFLICT);
+    await expect(cron.run({ ...task, ...from("shop") }, bill)).rejects.toMatchObject(CONFLICT);
+    const ignoringErrors = (run: Run) => bill(run).catch(() => {});
+    await expect(cron.run({ ...task, ...from("shop") }, ignoringErrors)).rejects.toMatchObject(CONFLICT);
+    await expect(cron.run({ ...task, ...from("shop"), force: true }, bill)).rejects.toMatchObject(CONFLICT);
     expect(await cron.run({ ...task, ...from("staging") }, bill)).toMatchObject({ outcome: "ran" });
     expect([charge.mock.calls.length, email.mock.calls.length]).toEqual([1, 2]);
   });

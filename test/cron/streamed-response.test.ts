@@ -46,6 +46,23 @@ it("fails the run if a bare stream fails, and otherwise returns its whole conten
   expect(outcome.outcome === "ran" && (await new Response(outcome.result).text())).toBe("done");
 });
 
+it("accepts a bare stream that was partly read, whatever its chunks are", async () => {
+  const stream = new ReadableStream({
+    start(controller) {
+      for (const chunk of ["header", null]) controller.enqueue(chunk);
+      controller.close();
+    },
+  });
+  const reader = stream.getReader();
+  await reader.read();
+  reader.releaseLock();
+  const outcome = await createCron({ store: memoryStore() }).run(TASK, () => stream);
+  expect(outcome.outcome === "ran" && (await outcome.result.getReader().read())).toEqual({
+    done: false,
+    value: null,
+  });
+});
+
 it("makes a wrapper respond with 500 if the stream fails", async () => {
   vi.spyOn(console, "error").mockImplementation(() => {});
   const options = { store: memoryStore(), env: { CRON_SECRET: "secret" } };
@@ -58,11 +75,16 @@ it.each([
   ["abandoned", "sees", true],
   ["succeeded", "ignores", false],
 ])("records a run as %s if its stream %s an abort and ends", async (state, _, looks) => {
-  const cron = createCron({ store: memoryStore() });
-  const controller = new AbortController();
-  const options = { ...TASK, signal: controller.signal, throwOnFailure: false };
-  await cron.run(options, ({ signal }) => streamOf(() => [controller.abort(), looks && signal.aborted]));
-  expect(await cron.history(TASK.job)).toMatchObject([{ state }]);
+  for (const isBare of [false, true]) {
+    const cron = createCron({ store: memoryStore() });
+    const controller = new AbortController();
+    const options = { ...TASK, signal: controller.signal, throwOnFailure: false };
+    await cron.run(options, ({ signal }) => {
+      const response = streamOf(() => [controller.abort(), looks && signal.aborted]);
+      return isBare ? response.body : response;
+    });
+    expect(await cron.history(TASK.job)).toMatchObject([{ state }]);
+  }
 });
 
 onEveryEngine("a job's response", () => {

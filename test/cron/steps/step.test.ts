@@ -266,6 +266,17 @@ it.each(DELIVERIES)("%s reports a failure if a step fails after the job has retu
   expect(await isReportedAsFailure(() => "ch_1")).toBe(false);
 });
 
+it("succeeds if work in ctx.waitUntil handles a step's failure", async () => {
+  const handled = vi.fn();
+  const scheduled = platforms.cloudflareCron(
+    "billing",
+    (run, _, ctx) => ctx.waitUntil(step(run, "a", throwing("declined")).catch(handled)),
+    { store: memoryStore() },
+  );
+  await scheduled({ cron: "* * * * *", scheduledTime: Date.now() }, {}, { waitUntil() {} });
+  expect(handled).toHaveBeenCalledOnce();
+});
+
 it("succeeds if the job handles a step's failure before it returns", async () => {
   const job = (run: Run) => step(run, "a", throwing("declined")).catch(() => "handled");
   expect(await newCron().run(TASK, job)).toMatchObject({ outcome: "ran", result: "handled" });

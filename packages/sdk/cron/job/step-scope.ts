@@ -17,7 +17,7 @@ export interface StepScope {
   readonly runningSteps: Set<Promise<unknown>>;
   /** The errors of the steps that have failed, in order. */
   readonly stepErrors: unknown[];
-  /** Set by the attempt's first step. */
+  /** Set by the attempt's first step. Rejects unless the occurrence's steps belong to this run's source. */
   sourceCheck?: Promise<void>;
 }
 
@@ -30,11 +30,13 @@ export interface WithStepScope {
  * Waits for a run's steps, including any that start meanwhile.
  *
  * @throws The error of the first one to fail, which the job's function can't report because it has already returned.
+ * Also throws if the source check failed, because a job that catches each step's error would otherwise succeed.
  */
 export async function awaitSteps(run: object): Promise<void> {
   const scope = (run as WithStepScope)[STEP_SCOPE]?.();
   if (!scope) return;
   const earlierErrorCount = scope.stepErrors.length;
   while (scope.runningSteps.size > 0) await Promise.all(scope.runningSteps);
+  await scope.sourceCheck;
   if (scope.stepErrors.length > earlierErrorCount) throw scope.stepErrors[earlierErrorCount];
 }

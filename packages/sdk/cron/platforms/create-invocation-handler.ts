@@ -11,7 +11,7 @@ import { handleDelivery, type Run } from "../job/handle-delivery.ts";
 import type { JobContext } from "../job/lock-and-start-separately.ts";
 import { parseRunOptions } from "../job/parse-run-options.ts";
 import type { CronRunOptions } from "../job/run-options.ts";
-import { type AwaitWork, createWorkWaiter } from "./await-remaining-work.ts";
+import { type AwaitStream, createStreamWaiter } from "./await-returned-stream.ts";
 import { type CronHandlerOptions, pickRunOptions } from "./handler-options.ts";
 import {
   abortBeforeLimit,
@@ -57,7 +57,7 @@ interface Invocation {
 
 export type InvocationHandler = (
   invocation: Invocation,
-  callback: (run: ScheduledRun, awaitWork: AwaitWork) => unknown,
+  callback: (run: ScheduledRun, awaitStream: AwaitStream) => unknown,
 ) => Promise<Outcome<unknown>>;
 
 /** @throws HoldfastError `invalid-argument` for an invalid name, function, or option. */
@@ -125,7 +125,7 @@ export function createInvocationHandler(
     const deliveryEnd = new AbortController();
     const startCallback = (jobRun: Run) => {
       deliveryStage = "running";
-      return callback({ ...jobRun, firedBy }, createWorkWaiter(jobRun, deliveryEnd.signal));
+      return callback({ ...jobRun, firedBy }, createStreamWaiter(jobRun.signal, deliveryEnd.signal));
     };
     try {
       const effectiveOptions = (callOptions.schedule ?? firedBy) ? callOptions : optionsWithoutSchedule;

@@ -8,8 +8,8 @@ import { hasSeenAbort, noteSkippedWork } from "../../runs/attempt/watch-for-earl
 import { checkText, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
 import { FailedResponse, findFailure } from "../../runs/results/detect-failure.ts";
 import type { Run } from "../job/handle-delivery.ts";
+import { addSource, RUN_SOURCE, rejectOtherSource } from "../job/run-source.ts";
 import { STEP_SCOPE, type StepScope, type WithStepScope } from "../job/step-scope.ts";
-import { checkStepSource } from "./check-step-source.ts";
 import { createStepClient } from "./create-step-client.ts";
 import { deriveIdempotencyKey } from "./derive-idempotency-key.ts";
 
@@ -46,9 +46,10 @@ export interface StepOptions {
  * attempts get `undefined`.
  *
  * The step uses the job's store, namespace, time limit, and shutdown. If an earlier attempt still holds the step, as
- * after a crash, this call waits for it. A step takes about two requests, which don't count toward `maxRequests`.
+ * after a crash, this call waits for it. A step takes about two requests, which don't count toward `maxRequests`. On
+ * Vercel and Lambda, the first one takes two more to record the run's source.
  *
- * Await every step. If one is still running when the job returns, the run waits for it, and fails if it fails.
+ * Await every step. If one is still running when the job's other work has ended, the run waits for it, and fails if it fails.
  *
  * @param run - The run that `cron.run` or a platform wrapper passed to the job.
  * @param name - Identifies the step within its job. In a loop, include the item's ID. The step's `once` key is
@@ -57,7 +58,7 @@ export interface StepOptions {
  * the error's `cause` has that value as `response`.
  * @throws The reason from `run.signal`, if it aborted before the step started, or the step saw that and returned nothing.
  * @throws HoldfastError `invalid-argument` for invalid arguments, `unavailable` if the store doesn't respond, or
- * `kind-mismatch` if another source, such as staging, attempted the occurrence first. In these cases, the function
+ * `kind-mismatch` if another source, such as staging, started the occurrence's steps. In these cases, the function
  * didn't run.
  * @example
  * ```ts
@@ -107,7 +108,10 @@ export async function step<T>(
     return result;
   };
 
-  const pendingOutcome = runWithinJob(scope, run, key, runStep, keepForMs);
+  scope.sourceCheck ??= claimSteps(scope, run, keepForMs);
+  const pendingOutcome = scope.sourceCheck.then(() =>
+    runWithinJob(scope, run.signal, key, runStep, keepForMs),
+  );
   const settled: Promise<unknown> = pendingOutcome
     .catch((error: unknown) => scope.stepErrors.push(error))
     .then(() => scope.runningSteps.delete(settled));
@@ -118,15 +122,32 @@ export async function step<T>(
   return outcome.outcome === "ran" ? outcome.result : (undefined as T);
 }
 
+/**
+ * An occurrence's steps belong to the first source that starts one, so that source is stored like a step's result.
+ * Otherwise, production could retry an occurrence that failed in staging, and skip the steps that staging had finished.
+ */
+async function claimSteps(scope: StepScope, run: Run, keepForMs: number): Promise<void> {
+  const source = scope.plan[RUN_SOURCE];
+  if (!source) return;
+  const key = `${run.job}:${run.occurrence}:holdfastSource`;
+  const { result } = await runWithinJob(
+    scope,
+    run.signal,
+    key,
+    async () => addSource(null, source),
+    keepForMs,
+  );
+  rejectOtherSource(scope.context, run, source, result);
+}
+
 /** Checks `reason` and gives `once` its own signal, because a read of `aborted` counts as the app seeing the abort. */
 async function runWithinJob<T>(
   scope: StepScope,
-  run: Run,
+  jobSignal: AbortSignal,
   key: string,
   fn: (run: OnceRun) => Promise<T>,
   keepForMs: number,
 ): Promise<OnceOutcome<T>> {
-  const jobSignal = run.signal;
   const once = createStepClient(scope.context);
   const controller = new AbortController();
   const stopListening = onAbort(jobSignal, () => {
@@ -135,8 +156,6 @@ async function runWithinJob<T>(
     if (isAbortedByClose(jobSignal)) scope.context.background(once.close({ until: controller.signal }));
   });
   try {
-    scope.sourceCheck ??= checkStepSource(scope, run);
-    await scope.sourceCheck;
     if (jobSignal.reason !== undefined) throw jobSignal.reason;
     return await once(key, fn, { ...inheritLimits(scope), keepForMs, signal: controller.signal });
   } catch (error) {

@@ -147,9 +147,9 @@ function createJobHandler(job: string, fn: AnyJobFunction, options: AnyOptions =
     const client = { ...storeOptions, env: env as object, host: "cloudflare", waitUntil };
     const outcome = await handleInvocation(
       { client, run, origin: { maxWaitRequests: MAX_CLOUDFLARE_WAIT_REQUESTS } },
-      (scheduledRun, awaitWork) =>
+      (scheduledRun, awaitStream) =>
         runAndAwaitBackgroundWork(ctx, async (trackedCtx) =>
-          awaitWork(await fn.call(this, mergeRunWithController(scheduledRun, trigger), env, trackedCtx)),
+          awaitStream(await fn.call(this, mergeRunWithController(scheduledRun, trigger), env, trackedCtx)),
         ),
     );
     requireDone(outcome);

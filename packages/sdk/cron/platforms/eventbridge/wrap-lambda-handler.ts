@@ -4,6 +4,7 @@ import { checkObject } from "../../../core/validate-arguments.ts";
 import { hasStoppedEarly } from "../../../runs/attempt/watch-for-early-stop.ts";
 import { findFailure } from "../../../runs/results/detect-failure.ts";
 import type { Outcome } from "../../job/delivery-outcome.ts";
+import { awaitSteps } from "../../job/step-scope.ts";
 import { attachRunProperty } from "../attach-run-property.ts";
 import { createInvocationHandler } from "../create-invocation-handler.ts";
 import type { CronHandlerOptions } from "../handler-options.ts";
@@ -111,8 +112,11 @@ export function withEventBridge<
     };
     try {
       return (await new Promise<unknown>((resolve, reject) => {
-        const outcomePromise = handleInvocation(invocation, async (run, awaitWork) => {
-          const result = await awaitWork(await callHandler(handler, event, attachRunProperty(context, run)));
+        const outcomePromise = handleInvocation(invocation, async (run, awaitStream) => {
+          const result = await awaitStream(
+            await callHandler(handler, event, attachRunProperty(context, run)),
+          );
+          await awaitSteps(run);
           // Resolve before the success is recorded, because recording may take longer than Lambda has left. The
           // `finally` block waits for it while there's time.
           if (!findFailure(result) && !hasStoppedEarly(result, run.signal)) resolve(result);

@@ -4,6 +4,7 @@ import type { NotInferred } from "../../../runs/no-infer.ts";
 import { isResponse } from "../../../runs/results/classify-response.ts";
 import { FailedResponse } from "../../../runs/results/detect-failure.ts";
 import { asRedirectOr404 } from "../../../runs/results/thrown-redirect-or-404.ts";
+import { awaitSteps } from "../../job/step-scope.ts";
 import { attachRunProperty, type WithRun } from "../attach-run-property.ts";
 import { createInvocationHandler } from "../create-invocation-handler.ts";
 import { findJobName, type JobName, missingNameResponse } from "../job-name.ts";
@@ -108,10 +109,14 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
       reportedTimeLimit,
     };
     let handlerPromise: Promise<unknown> | undefined;
-    const pendingOutcome = handleInvocation(invocation, (run, awaitWork) => {
+    const pendingOutcome = handleInvocation(invocation, (run, awaitStream) => {
       handlerPromise = awaitWorkerBackgroundWork(incomingRequest, rest, async (handlerRest) => {
         const returnValue = await handler(attachRunProperty(requestOrContext, run), ...handlerRest);
-        return awaitWork(pickHandlerResult(returnValue, incomingRequest));
+        return awaitStream(pickHandlerResult(returnValue, incomingRequest));
+      }).then(async (result) => {
+        // QStash gets this response whatever the run's outcome, so a step's failure must replace it.
+        await awaitSteps(run);
+        return result;
       });
       return requireSuccess(handlerPromise);
     });

@@ -3,7 +3,7 @@ import { processEnv, readVariable } from "../../../core/platform-and-env.ts";
 import { MINUTE_MS } from "../../../runs/limits-and-validation.ts";
 import { isResponse } from "../../../runs/results/classify-response.ts";
 import { findFailure } from "../../../runs/results/detect-failure.ts";
-import type { AwaitWork } from "../await-remaining-work.ts";
+import type { AwaitStream } from "../await-returned-stream.ts";
 import { createInvocationHandler, type ScheduledRun } from "../create-invocation-handler.ts";
 import type { CronHandlerOptions } from "../handler-options.ts";
 import { findJobName, type JobName, missingNameResponse } from "../job-name.ts";
@@ -27,7 +27,7 @@ const RERUN_HINT =
   "the latest scheduled run already succeeded, so the job didn't run. To rerun it manually, call " +
   "this route with the secret and without the x-vercel-cron-schedule and x-vercel-schedule-expression headers.";
 
-type JobCallback = (run: ScheduledRun, awaitWork: AwaitWork) => unknown;
+type JobCallback = (run: ScheduledRun, awaitStream: AwaitStream) => unknown;
 
 /** Runs the work for one request unless it's a duplicate, and returns a response describing the outcome. */
 type DeliveryHandler<Args> = (
@@ -91,8 +91,8 @@ export function createDeliveryHandler<Args extends unknown[]>(
       stopRetryingSignal: retryController.signal,
       reportedTimeLimit: findVercelTimeLimit(),
     };
-    const outcome = await handleInvocation(invocation, (scheduledRun, awaitWork) =>
-      runAttempt(adapter, () => callback(scheduledRun, awaitWork), retryController),
+    const outcome = await handleInvocation(invocation, (scheduledRun, awaitStream) =>
+      runAttempt(adapter, () => callback(scheduledRun, awaitStream), retryController),
     );
     // Log the error, because the response doesn't include it.
     if ("error" in outcome && !findReturnedResponse(outcome))
