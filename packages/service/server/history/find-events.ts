@@ -1,3 +1,4 @@
+import { orderEvents } from "../../protocol/event-order.ts";
 import type { LockEventBody } from "../../protocol/index.ts";
 import { intersectPrefixes } from "../accounts/permissions.ts";
 import { awaitReply } from "../instance/database-replies.ts";
@@ -27,7 +28,7 @@ export const history: Handler<"history"> = async (c, { query: { since = 0, holde
   const foundEvents = await (holder === undefined
     ? findEvents(context, principal, criteria)
     : eventsOfHolder(context, principal, holder, criteria));
-  return c.json({ events: sortChronologically(foundEvents) });
+  return c.json({ events: orderEvents(foundEvents) });
 };
 
 interface EventSearchCriteria extends EventQuery {
@@ -139,31 +140,4 @@ export function holderFilter(
   return (hash, names) =>
     (isHash && hash?.startsWith(searchText) === true) ||
     names.some((name) => name !== undefined && wholeWordPattern.test(name.toLowerCase()));
-}
-
-/**
- * Sorts oldest first. A crashed holder's `expired` event is recorded late, so it's moved back to between that holder's
- * `acquired` event and the next holder's.
- */
-function sortChronologically(eventsNewestFirst: readonly LockEventBody[]): LockEventBody[] {
-  const orderedEvents = eventsNewestFirst.filter(({ type }) => type !== "expired").reverse();
-  for (const event of eventsNewestFirst.filter(({ type }) => type === "expired").reverse())
-    orderedEvents.splice(findInsertIndex(event, orderedEvents), 0, event);
-  return orderedEvents;
-}
-
-function findInsertIndex(expiredEvent: LockEventBody, events: readonly LockEventBody[]): number {
-  const { name, holder, at, fence = Number.POSITIVE_INFINITY } = expiredEvent;
-  const isGrant = (event: LockEventBody) => event.type === "acquired" && event.name === name;
-  const acquiredIndex = events.findIndex((event) => isGrant(event) && event.holder === holder);
-  /**
-   * Whether the event is a later exclusive grant of this lock. Compares fencing tokens instead of times, because the
-   * database clock may have moved backward.
-   */
-  const isLaterGrant = (event: LockEventBody) =>
-    isGrant(event) && event.mode !== "shared" && (event.fence ?? 0) > fence;
-  const nextIndex = events.findIndex(
-    (event, i) => i > acquiredIndex && (event.at > at || isLaterGrant(event)),
-  );
-  return nextIndex < 0 ? events.length : nextIndex;
 }

@@ -1,3 +1,4 @@
+import { compareEventIds } from "../../protocol/event-order.ts";
 import type { LockEventBody } from "../../protocol/index.ts";
 import { canAccessName } from "../accounts/permissions.ts";
 import { awaitReply, findField, readStoredObject } from "../instance/database-replies.ts";
@@ -43,9 +44,7 @@ export async function mayBeTrimmedAfter({ redis }: Database, key: string, id: st
 }
 
 export function isIdAfter(a: string, b: string): boolean {
-  const [aMs = 0n, aSequence = 0n] = a.split("-").map(BigInt);
-  const [bMs = 0n, bSequence = 0n] = b.split("-").map(BigInt);
-  return aMs > bMs || (aMs === bMs && aSequence > bSequence);
+  return compareEventIds(a, b) > 0;
 }
 
 export interface EventPage {

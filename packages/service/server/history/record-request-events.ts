@@ -8,6 +8,10 @@ import { type NewEvent, writeEvents } from "./write-events.ts";
 export interface EventInput extends Omit<NewEvent, "at" | "actor" | "actorLabel" | "heldMs"> {
   /** The attempt ID. As with holders, only its hash is recorded. */
   readonly attempt?: string | undefined;
+  /**
+   * Default: now. A command that ends a lease can also grant the next one, so pass the time from before it was sent.
+   */
+  readonly at?: number | undefined;
 }
 
 /**
@@ -59,15 +63,17 @@ async function toNewEvent(
   now: number,
 ): Promise<NewEvent> {
   const { type, fence, expiresAt, holder } = event;
+  // For a grant, take the time from the fencing token, because a grant that's delivered by a wake-up is recorded some
+  // time after it happened. A lease's other events can't come before that time.
+  const grantedAt = fence === undefined ? undefined : Math.min(now, fenceToGrantTime(fence));
+  const at = type === "acquired" ? (grantedAt ?? now) : Math.max(event.at ?? now, grantedAt ?? 0);
   return {
     ...event,
-    // For a grant, take the time from the fencing token, because a grant that's delivered by a wake-up is recorded some
-    // time after it happened.
-    at: type === "acquired" && fence !== undefined ? Math.min(now, fenceToGrantTime(fence)) : now,
+    at,
     ...actor,
     holder: attempt === undefined ? holder : await attemptHash(attempt),
     heldMs:
-      END_EVENT_TYPES.has(type) && fence !== undefined ? holdDurationMs(fence, expiresAt, now) : undefined,
+      END_EVENT_TYPES.has(type) && fence !== undefined ? holdDurationMs(fence, expiresAt, at) : undefined,
   };
 }
 
@@ -76,8 +82,8 @@ const END_EVENT_TYPES: ReadonlySet<EventInput["type"]> = new Set(["released", "e
 function holdDurationMs(
   fence: number,
   expiresAt = Number.POSITIVE_INFINITY,
-  now: number,
+  endedAt: number,
 ): number | undefined {
-  const heldMs = Math.max(0, Math.min(now, expiresAt) - fenceToGrantTime(fence));
+  const heldMs = Math.max(0, Math.min(endedAt, expiresAt) - fenceToGrantTime(fence));
   return heldMs <= MAX_HOLD_DURATION_MS ? heldMs : undefined;
 }

@@ -88,6 +88,7 @@ async function releaseLeases(
   const wasExpired = hasExpired();
   const claim = await claimForHeldLease(c, body);
   const leasesToRelease = leases.map(({ name, fence = 0 }) => ({ name, fence }));
+  const sentAt = Date.now();
   const wasReleased = await connectToLockStore(c).commands.release(leasesToRelease, claim, timeLimits());
   const outcome =
     wasExpired || (!wasReleased && hasExpired()) ? "expired" : wasReleased ? "released" : "lost";
@@ -97,7 +98,14 @@ async function releaseLeases(
       ...(waitedMs !== undefined && fence !== undefined
         ? [acquiredOnWakeUpEvent(name, claim, fence, waitedMs)]
         : []),
-      { type: outcome, name, fence, attempt: claim.attempt } as const,
+      {
+        type: outcome,
+        name,
+        fence,
+        attempt: claim.attempt,
+        // The fencing token keeps a wrong `expiresAt` from dating the end before the grant.
+        at: wasReleased || fence === undefined ? sentAt : Math.min(sentAt, expiresAt),
+      } as const,
     ]),
   );
   return c.json({ outcome } satisfies ReleaseAnswer, 200);
@@ -117,11 +125,12 @@ export const convert: Handler<"convert"> = async (c, { params: { name }, body })
   const { fence, mode } = body;
   const claim = await claimForHeldLease(c, body);
   const weight = mode === "exclusive" ? READ_WRITE_CAPACITY : 1;
+  const at = Date.now();
   const reply = await connectToLockStore(c).commands.convert(name, claim, fence, mode, weight, timeLimits());
   const eventFields = { name, attempt: claim.attempt, kind: "readwrite", mode } as const;
   const isModeCheck = fence === READ_ONLY_FENCE;
   if (reply.status === "converted") {
-    if (!isModeCheck) recordEvents(c, { ...eventFields, type: "converted", fence: reply.fence });
+    if (!isModeCheck) recordEvents(c, { ...eventFields, type: "converted", fence: reply.fence, at });
     return c.json({ fence: reply.fence, remainingMs: reply.remainingMs }, 200);
   }
   if (reply.status === "refused")
@@ -173,6 +182,7 @@ export const extendAll: Handler<"extendAll"> = async (c, { query: { maxFence }, 
         type: "acquired",
         name,
         attempt,
+        fence: fences?.[i] || undefined,
         waitedMs,
         expiresAt: Math.floor(now + leaseRemainingMs),
       } as const;
