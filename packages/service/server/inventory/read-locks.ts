@@ -1,5 +1,6 @@
 import { type RecordedLock, readRecord } from "@holdfast/sdk/commands";
 import { buildLockKeys, chunk, listNamedLocks } from "@holdfast/sdk/internal";
+import { BoundedMap } from "../instance/bounded-map.ts";
 import { awaitReply } from "../instance/database-replies.ts";
 import { cachePerTenant } from "../instance/per-tenant-cache.ts";
 import { timeLimits } from "../instance/store-request-limits.ts";
@@ -33,11 +34,22 @@ const NAMES_PER_SCRIPT = 50;
  */
 const CACHE_MS_PER_LOCK = 0.5;
 const MAX_UNCACHED_LOCKS = 200;
+const MAX_CACHED_LISTS = 8;
 
-export const readLocksCached = /* @__PURE__ */ cachePerTenant(
+export interface CachedLockInventory extends LockInventory {
+  readonly scan: ScanStatus;
+  /** Filtered and sorted copies of `locks`, which expire with it. */
+  readonly lists: Map<string, readonly LockSnapshot[]>;
+}
+
+export const readLocksCached = /* @__PURE__ */ cachePerTenant<CachedLockInventory>(
   async (context) => {
     const scan = await advanceScan(context, SCAN_STEP_INTERVALS.viewer, REQUESTS_PER_INVENTORY_READ);
-    return { ...(await readLocks(context, scan, "ending first")), scan };
+    return {
+      ...(await readLocks(context, scan, "ending first")),
+      scan,
+      lists: new BoundedMap(MAX_CACHED_LISTS),
+    };
   },
   ({ locks }) => (locks.length > MAX_UNCACHED_LOCKS ? locks.length * CACHE_MS_PER_LOCK : 0),
 );

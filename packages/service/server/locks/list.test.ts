@@ -1,7 +1,8 @@
 import { createLocks, restStore } from "@holdfast/sdk";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import type { LockPageBody } from "../../protocol/index.ts";
-import { createTestLockApp, expectProblem, send, testService } from "../test-service.ts";
+import { readLocksCached } from "../inventory/read-locks.ts";
+import { createReaderHeaders, createTestLockApp, expectProblem, send, testService } from "../test-service.ts";
 
 const service = testService();
 
@@ -58,4 +59,51 @@ test("a sorted lock list includes each lock's details if details=true", async ()
       { name: "b", held: true },
     ],
   });
+});
+
+/** Starts a service that has cached this many locks, and freezes the clock so the cache lasts. */
+async function startWithCachedLocks(count: number) {
+  const options = service.options();
+  const locks = createLocks({ store: restStore(options.redis), namespace: options.namespace });
+  for (let i = 0; i < count; i += 50) {
+    const names = Array.from({ length: 50 }, (_, n) => `${n % 2 ? "order" : "user"}:${i + n}`);
+    await locks.acquireAll(names, { ttlMs: 600_000, renew: false, metadata: { host: `web-${i % 100}` } });
+  }
+  vi.setSystemTime(Date.now());
+  onTestFinished(() => void vi.useRealTimers());
+  const app = createTestLockApp(options);
+  const list = (query: string, headers = {}) =>
+    app.call<LockPageBody>("GET", `/v1/locks?${query}`, undefined, headers);
+  return { app, list, inventory: await readLocksCached(app.context) };
+}
+
+test.for(["sort=name", "sort=held", "contains=ORDER", "holder=web-0"])(
+  "a later page of GET /v1/locks?%s looks at little more than its own locks",
+  async (query) => {
+    const { list, inventory } = await startWithCachedLocks(1000);
+    const { cursor } = await list(`${query}&limit=10`);
+    const seenNames = new Set<string>();
+    for (const lock of inventory.locks) {
+      const { name } = lock;
+      Object.defineProperty(lock, "name", { get: () => seenNames.add(name) && name });
+    }
+    expect((await list(`${query}&limit=10&cursor=${cursor}`)).locks).toHaveLength(10);
+    expect(seenNames.size).toBeGreaterThanOrEqual(10);
+    expect(seenNames.size).toBeLessThanOrEqual(10 + Math.ceil(Math.log2(1000)));
+  },
+);
+
+test("a cached lock list is reused only for the same filters and allowed names", async () => {
+  const { app, list } = await startWithCachedLocks(300);
+  const totals = {
+    "sort=name": 300,
+    "sort=name&prefix=user": 150,
+    "contains=:299": 1,
+    "kind=semaphore": 0,
+    "holder=web-0": 150,
+    "queue=waiting": 0,
+  };
+  for (const [query, total] of Object.entries(totals)) expect(await list(query)).toMatchObject({ total });
+  expect(await list("sort=name", await createReaderHeaders(app, "order:"))).toMatchObject({ total: 150 });
+  expect(await list("sort=name")).toMatchObject({ total: 300 });
 });

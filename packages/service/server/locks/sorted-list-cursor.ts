@@ -21,7 +21,13 @@ export function isNameCursor(cursor: string): boolean {
 export function findStartIndex(sortedLocks: readonly { readonly name: string }[], cursor: string): number {
   if (/^\d{1,15}$/.test(cursor)) return Number(cursor);
   const lastName = decodeNameCursor(cursor);
-  return sortedLocks.findLastIndex(({ name }) => name <= lastName) + 1;
+  let [low, high] = [0, sortedLocks.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if ((sortedLocks[middle]?.name ?? "") <= lastName) low = middle + 1;
+    else high = middle;
+  }
+  return low;
 }
 
 function decodeNameCursor(cursor: string): string {

@@ -5,7 +5,8 @@ import { holderFilter } from "../history/find-events.ts";
 import type { HandlerInput, ServiceContext } from "../instance/handler-types.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant-context.ts";
 import type { LockSnapshot } from "../inventory/lock-snapshot.ts";
-import { readLocksCached } from "../inventory/read-locks.ts";
+import { type CachedLockInventory, readLocksCached } from "../inventory/read-locks.ts";
+import type { Principal } from "../options/options.ts";
 import { LOCK_COMPARATORS, toLockRows } from "./list-rows.ts";
 import { cursorAfter, findStartIndex, invalidCursorProblem, isNameCursor } from "./sorted-list-cursor.ts";
 
@@ -16,22 +17,11 @@ export function isSortedQuery({ sort, kind, contains, holder, queue }: ListQuery
 }
 
 export async function listSortedLocks(c: ServiceContext, query: ListQuery): Promise<LockPageBody> {
-  const { sort = "name", kind, contains = "", holder, queue, prefix = "", cursor = "0", limit } = query;
+  const { sort = "name", cursor = "0", limit } = query;
   if (sort !== "name" && isNameCursor(cursor)) throw invalidCursorProblem();
   const context = tenantContext(c);
   const lockInventory = await readLocksCached(context);
-  const searchText = contains.toLowerCase();
-  const candidateLocks = lockInventory.locks.filter(
-    (lock) =>
-      lock.name.startsWith(prefix) &&
-      lock.name.toLowerCase().includes(searchText) &&
-      (kind === undefined || lock.kind === kind) &&
-      (queue === undefined || lock.waiting > 0) &&
-      canAccessName(c.get("principal"), lock.name),
-  );
-  const matchingLocks =
-    holder === undefined ? candidateLocks : await filterByHolder(context, candidateLocks, holder);
-  matchingLocks.sort(LOCK_COMPARATORS[sort]);
+  const matchingLocks = await selectLocksCached(context, c.get("principal"), lockInventory, query);
   const startIndex = findStartIndex(matchingLocks, cursor);
   const rows = await toLockRows(context, matchingLocks.slice(startIndex, startIndex + limit));
   const nextCursor = sort === "name" ? cursorAfter(rows.at(-1)?.name ?? "") : String(startIndex + limit);
@@ -44,6 +34,39 @@ export async function listSortedLocks(c: ServiceContext, query: ListQuery): Prom
     scannedAt: lockInventory.scannedAt,
     ...(startIndex + limit < matchingLocks.length && { cursor: nextCursor }),
   };
+}
+
+/** Filters and sorts once per cached inventory. Otherwise each page would cost as much as the whole list. */
+async function selectLocksCached(
+  context: TenantContext,
+  principal: Principal,
+  { locks: allLocks, lists }: CachedLockInventory,
+  { sort = "name", kind, contains = "", holder, queue, prefix = "" }: ListQuery,
+): Promise<readonly LockSnapshot[]> {
+  const key = JSON.stringify([
+    principal.prefixes,
+    principal.names,
+    sort,
+    kind,
+    contains,
+    holder,
+    queue,
+    prefix,
+  ]);
+  const cachedLocks = lists.get(key);
+  if (cachedLocks) return cachedLocks;
+  const searchText = contains.toLowerCase();
+  const candidateLocks = allLocks.filter(
+    (lock) =>
+      lock.name.startsWith(prefix) &&
+      lock.name.toLowerCase().includes(searchText) &&
+      (kind === undefined || lock.kind === kind) &&
+      (queue === undefined || lock.waiting > 0) &&
+      canAccessName(principal, lock.name),
+  );
+  const locks = holder === undefined ? candidateLocks : await filterByHolder(context, candidateLocks, holder);
+  lists.set(key, locks.sort(LOCK_COMPARATORS[sort]));
+  return locks;
 }
 
 async function filterByHolder(
