@@ -33,17 +33,17 @@ onRealEngine("holdfast ls, inspect, break, history", (fixture) => {
     expect(out).not.toContain("\u001b");
   });
 
-  it("ls omits finished once() keys, and shows a released lock as free", async () => {
+  it("ls omits finished once() keys, and shows a released lock as free, after the held ones", async () => {
     const namespace = crypto.randomUUID();
     const options = { store: restStore({ url: fixture.gateway.url, token: TOKEN }), namespace };
     const once = createOnce(options);
-    await createLocks(options).request("released", () => {});
+    await createLocks(options).request("ended", () => {});
     await once("finished", () => {});
     const { result } = await once("running", () => cli.run(["ls", "--namespace", namespace]));
     expect(result.out.split("\n").map((line) => line.split(/ +/).slice(0, 3).join(" "))).toEqual([
       "NAME KIND STATE",
       "once:running mutex held",
-      "released mutex free",
+      "ended mutex free",
       "",
     ]);
   });

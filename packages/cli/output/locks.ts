@@ -35,7 +35,8 @@ function holderOrWaiterToJson({ hash, mode, weight, since, metadata = null }: Ho
 
 export function formatLocks(locks: readonly Inspection[]): string {
   if (locks.length === 0) return "No locks.";
-  const rows = locks.map((lock) => {
+  const heldFirst = locks.toSorted((a, b) => Number(b.held) - Number(a.held));
+  const rows = heldFirst.map((lock) => {
     const { name, kind = "-", holders } = lock;
     const [firstHolder] = holders;
     const latestExpiry = Math.max(...holders.map(({ expiresAt }) => expiresAt));
