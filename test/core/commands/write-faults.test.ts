@@ -60,6 +60,7 @@ const isWrite = (commands: readonly (readonly string[])[]) =>
 /** Prefix of the keys whose writes `changingWrite` intercepts. */
 const VICTIM = "victim-";
 const TOO_LARGE = "ERR max request size exceeded. Limit: 10485760 bytes, Actual: 12000091 bytes";
+const LONG_KEY = "ERR max key size exceeded. Limit: 32768 bytes, Actual: 40000 bytes";
 const USED_UP = "ERR max requests limit exceeded. Limit: 500000, Usage: 500000";
 
 /** Intercepts a request. `send` forwards it to the database. */
@@ -180,6 +181,7 @@ for (const { title, lockCount, write, values } of [update, transaction(1), trans
 
     it.each<[string, string, Change, Change | undefined]>([
       ["a request that is too large", "refused: null", refuse(TOO_LARGE), refuse(TOO_LARGE)],
+      ["a key that is too long", "refused: null", refuse(LONG_KEY), refuse(LONG_KEY)],
       ["a reply that is too large", "written: mine", afterRunning(refuse(TOO_LARGE)), undefined],
       [
         "a reply that is too large, then an exceeded quota",

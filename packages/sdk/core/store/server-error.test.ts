@@ -20,6 +20,10 @@ const LINES: [string, string, string][] = [
   ["NOREPLICAS Not enough good replicas to write.", "refused", "too few replicas"],
   ["MISCONF Redis is configured to save RDB snapshots", "refused", "cannot persist"],
   ["ERR DB capacity quota exceeded", "refused", "storage is full"],
+  ["ERR max single record size exceeded", "refused", "too large"],
+  ["ERR max key size exceeded. Limit: 32768 bytes, Actual: 40000 bytes", "refused", "(max key size)"],
+  ["ERR max field size exceeded. Limit: 32768 bytes, Actual: 40000 bytes", "refused", "(max field size)"],
+  ["ERR max member size exceeded. Limit: 32768 bytes, Actual: 40000 bytes", "refused", "(max member size)"],
 ];
 
 describe("serverError", () => {
@@ -139,6 +143,7 @@ describe("combineOutcomes", () => {
     "NOSCRIPT No matching script.",
     "OOM x",
     "ERR max requests limit exceeded",
+    "ERR max key size exceeded. Limit: 32768 bytes, Actual: 40000 bytes",
     "ERR Unexpected flag in script shebang: allow-key-locking",
   ])("doesn't retry '%s'", (error) => {
     expect(combineOutcomes([{ error }])).toEqual({ answer: [{ error }] });
