@@ -1,6 +1,7 @@
 import { z } from "@hono/zod-openapi";
 import {
   attemptHash,
+  DEFAULT_TTL_MS,
   durationMsSchema,
   fence,
   LIMITS,
@@ -36,7 +37,11 @@ const asyncWaitOptions = z
   );
 
 const acquireAttemptFields = {
-  ttlMs: ttlMs.default(30_000).describe("How long the lease lasts unless it is extended."),
+  ttlMs: ttlMs
+    .default(DEFAULT_TTL_MS)
+    .describe(
+      "How long the lease lasts unless it is extended. The default is capped at the caller's `maxTtlMs`.",
+    ),
   waitMs: within(LIMITS.waitMs)
     .default(10_000)
     .describe("How long to wait for the lock. Use 0 to try once without waiting."),

@@ -50,6 +50,7 @@ export const integerQueryParam = ({ min, max }: Range) => z.coerce.number().int(
 export const zero = z.literal(0).openapi({ type: "integer", enum: [0] });
 
 export const ttlMs = within(LIMITS.ttlMs);
+export const DEFAULT_TTL_MS = 30_000;
 export const fence = z.int().min(1).openapi({ example: 1_795_256_582_079_548 });
 /**
  * Builds the schema for a page cursor. A cursor is a 64-bit number whose prefix matches the regex `prefixPattern`. If

@@ -2,6 +2,7 @@ import { isChannel } from "@holdfast/sdk/commands";
 import { READ_ONLY_FENCE } from "@holdfast/sdk/internal";
 import { z } from "@hono/zod-openapi";
 import {
+  DEFAULT_TTL_MS,
   durationMsSchema,
   fence,
   LIMITS,
@@ -41,7 +42,11 @@ export const extendBody = z
     mode: leaseMode
       .default("exclusive")
       .describe("The lease's mode, which is echoed in the response. Only used with `fence`."),
-    ttlMs: ttlMs.default(30_000).describe("The new TTL, counted from now. Extending never shortens a lease."),
+    ttlMs: ttlMs
+      .default(DEFAULT_TTL_MS)
+      .describe(
+        "The new TTL, counted from now. Extending never shortens a lease. The default is capped at the caller's `maxTtlMs`.",
+      ),
     ...waitTimeFields,
   })
   .openapi("Extend", { example: { owner: "Vm3kXq0T8sYc1LzRaP5d_w", ttlMs: 60_000 } });

@@ -1,6 +1,6 @@
 import * as tasks from "../cron-and-once-schemas.ts";
 import * as jobs from "../job-schemas.ts";
-import { defineRoute, jsonBody, jsonResponse, requiresScope } from "./route-builders.ts";
+import { defineRoute, jsonBody, jsonResponse, repeatable, requiresScope } from "./route-builders.ts";
 
 export const jobRoutes = {
   beginTask: defineRoute(
@@ -76,7 +76,7 @@ export const jobRoutes = {
       description:
         "Deletes the job's schedule and history, but keeps its occurrence records. The job reappears if it runs again.",
       ...requiresScope("locks:admin", "Jobs"),
-      request: { params: jobs.jobPathParams },
+      request: { params: jobs.jobPathParams, headers: repeatable },
       responses: { 200: jsonResponse(jobs.removeJobResponse, "The job is no longer listed.") },
     },
   ),
@@ -84,13 +84,13 @@ export const jobRoutes = {
     description:
       "Resets the occurrence's attempts so that it runs the next time it's triggered. This service doesn't start the run. To start it, use your scheduler or `holdfast run --occurrence`.",
     ...requiresScope("locks:admin", "Jobs"),
-    request: { params: jobs.jobPathParams, body: jsonBody(jobs.runAgainBody) },
+    request: { params: jobs.jobPathParams, headers: repeatable, body: jsonBody(jobs.runAgainBody) },
     responses: { 200: jsonResponse(jobs.runAgainResponse, "The occurrence's state.") },
   }),
   runManyAgain: defineRoute("post", "/v1/tasks/again", "runJobsAgain", "Run multiple occurrences again", {
     description: "Like POST /v1/jobs/{job}/again, but for up to 100 occurrences across any jobs.",
     ...requiresScope("locks:admin", "Jobs"),
-    request: { body: jsonBody(jobs.bulkRerunBody) },
+    request: { headers: repeatable, body: jsonBody(jobs.bulkRerunBody) },
     responses: { 200: jsonResponse(jobs.bulkRerunResponse, "The state of each occurrence.") },
   }),
 } as const;

@@ -8,6 +8,7 @@ import {
   defineRoute,
   jsonBody,
   jsonResponse,
+  repeatable,
   requiresScope,
   SERVER_PROBLEM_CODES,
   streamResponse,
@@ -121,11 +122,25 @@ export const monitoringAndAccountRoutes = {
   createKey: defineRoute("post", "/v1/keys", "createKey", "Create an API key", {
     description: "The new key can't have permissions that its creator lacks.",
     ...requiresScope("locks:admin", "Accounts"),
-    request: { body: jsonBody(accounts.createKeyBody) },
+    request: { headers: repeatable, body: jsonBody(accounts.createKeyBody) },
     responses: {
       201: jsonResponse(accounts.createdKeyResponse, "The key. It is shown only once."),
     },
   }),
+  withdrawKey: defineRoute(
+    "post",
+    "/v1/keys/withdraw",
+    "withdrawKey",
+    "Cancel a request to create an API key",
+    {
+      description:
+        "Use this if you never received the key. Send the same Idempotency-Key as in POST /v1/keys, within a day.",
+      ...requiresScope("locks:admin", "Accounts"),
+      request: { headers: repeatable.required() },
+      responses: { 204: { description: "The request's key was revoked, or will never be created." } },
+      problems: ["invalid-argument"],
+    },
+  ),
   keys: defineRoute("get", "/v1/keys", "listKeys", "List the tenant's API keys", {
     ...requiresScope("locks:admin", "Accounts"),
     request: { query: accounts.keysQuery },
@@ -135,6 +150,7 @@ export const monitoringAndAccountRoutes = {
     ...requiresScope("locks:admin", "Accounts"),
     request: {
       params: z.object({ id: accounts.keyIdSchema.openapi({ param: { name: "id", in: "path" } }) }),
+      headers: repeatable,
     },
     responses: {
       204: {

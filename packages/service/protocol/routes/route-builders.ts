@@ -115,6 +115,14 @@ export const idempotent = z.object({
     }),
 });
 
+export const repeatable = z.object({
+  "idempotency-key": token
+    .optional()
+    .describe(
+      "A random ID for this action. Repeating the request with the same ID returns the first result.",
+    ),
+});
+
 const fieldError = z.object({
   field: z.string().openapi({ description: "The name of the invalid field.", example: "ttlMs" }),
   detail: z.string(),

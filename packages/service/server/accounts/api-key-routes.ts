@@ -1,29 +1,24 @@
-import { sha256 } from "@holdfast/sdk/internal";
 import manifest from "../../../../package.json" with { type: "json" };
 import type { CreatedKey, KeyInfo, Me } from "../../protocol/index.ts";
+import { inBackground } from "../background-tasks.ts";
 import type { Handler, ServiceContext } from "../instance/handler-types.ts";
 import { cachePerTenant } from "../instance/per-tenant-cache.ts";
 import { tenantContext } from "../instance/tenant-context.ts";
 import type { Principal } from "../options/options.ts";
 import { invalidToken, Problem, validationProblem } from "../problem-response.ts";
+import { randomToken } from "../tokens-and-hashes.ts";
 import { evictKey } from "./api-key-cache.ts";
 import { readLastUsedTimes } from "./api-key-last-used.ts";
-import {
-  findKey,
-  generateApiKey,
-  type KeyRecord,
-  listAllKeys,
-  listTenantKeys,
-  putKey,
-  removeKeys,
-} from "./api-key-records.ts";
-import { recordAuditEntry } from "./audit-log.ts";
+import { findKey, type KeyRecord, listAllKeys, listTenantKeys, removeKeys } from "./api-key-records.ts";
+import { closeKeyRequest, storeKeyOnce } from "./api-key-requests.ts";
+import { auditKeyChange } from "./audit-log.ts";
 import {
   checkTenantLength,
   findMissingPermission,
   resolveKeyPermissions,
   tenantForbidden,
 } from "./permissions.ts";
+import { idempotencyKey } from "./repeated-requests.ts";
 
 /** Per-tenant limit, so no tenant can fill the shared database. */
 const MAX_KEYS_PER_TENANT = 1000;
@@ -43,7 +38,8 @@ export function me(c: ServiceContext): Response {
 }
 
 export const createKey: Handler<"createKey"> = async (c, { body }) => {
-  const { service, principal } = c.var;
+  const { principal } = c.var;
+  const clientRequestId = idempotencyKey(c);
   await revalidateCaller(c);
   const tenant = resolveTenant(c, body.tenant);
   const permissions = resolveKeyPermissions(principal, body);
@@ -51,21 +47,35 @@ export const createKey: Handler<"createKey"> = async (c, { body }) => {
     throw validationProblem([{ field: "expiresAt", detail: "must be in the future." }]);
   await pruneAndCheckKeyLimit(c, tenant);
 
-  const { id, key } = generateApiKey();
-  const record: KeyRecord = {
-    id,
+  const requestId = clientRequestId ?? randomToken();
+  const fields = {
     label: body.label,
     tenant,
     ...permissions,
     createdAt: Date.now(),
     createdBy: principal.id,
-    sha256: await sha256(key),
   };
-  await putKey(service, record);
-  const reason = `${body.label}: ${permissions.scopes.join(" ")}`;
-  recordAuditEntry(c, { action: "key-created", target: id, reason }, tenant);
+  const { record, key } = await storeKeyOnce(c, requestId, body, fields).catch((error) => {
+    // The key may have been stored, and without an ID the caller can neither recover nor withdraw it.
+    if (clientRequestId === undefined) inBackground(c)(withdraw(c, requestId));
+    throw error;
+  });
   return c.json<CreatedKey, 201>({ ...toKeyInfo(record), key }, 201);
 };
+
+export const withdrawKey: Handler<"withdrawKey"> = async (c) => {
+  const requestId = idempotencyKey(c);
+  if (requestId === undefined)
+    throw validationProblem([{ field: "Idempotency-Key", detail: "is required." }]);
+  await revalidateCaller(c);
+  await withdraw(c, requestId);
+  return c.body(null, 204);
+};
+
+async function withdraw(c: ServiceContext, requestId: string): Promise<void> {
+  const record = await closeKeyRequest(c, requestId);
+  if (record !== undefined) await revoke(c, record);
+}
 
 export const revokeKey: Handler<"revokeKey"> = async (c, { params: { id } }) => {
   const { service, principal } = c.var;
@@ -76,14 +86,19 @@ export const revokeKey: Handler<"revokeKey"> = async (c, { params: { id } }) => 
   if (record === undefined) evictKey(service, id);
   if (record === undefined || !canManageKey(principal, record))
     throw new Problem("not-found", "There is no API key with this ID.");
-  try {
-    await removeKeys(service, record.tenant, [id]);
-  } finally {
-    evictKey(service, id);
-  }
-  recordAuditEntry(c, { action: "key-revoked", target: id, reason: record.label }, record.tenant);
+  await revoke(c, record);
   return c.body(null, 204);
 };
+
+async function revoke(c: ServiceContext, record: KeyRecord): Promise<void> {
+  const { service } = c.var;
+  try {
+    await removeKeys(service, record.tenant, [record.id]);
+  } finally {
+    evictKey(service, record.id);
+  }
+  auditKeyChange(c, "key-revoked", record);
+}
 
 /** Bypasses the cache so a recently revoked key can't create or revoke other keys. */
 async function revalidateCaller({ var: { service, principal } }: ServiceContext): Promise<void> {

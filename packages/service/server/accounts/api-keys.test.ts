@@ -358,7 +358,12 @@ test("the audit log lists actions in order, filtered by the caller's tenant and 
     { actor: admin.id, action: "lock-broken", target: "a:1", reason: "stuck" },
     { actor: "operator", action: "lock-broken", target: "b:1" },
     { actor: admin.id, action: "refused", target: "DELETE /v1/locks/b:1" },
-    { actor: "operator", action: "key-revoked", target: admin.id, reason: "admin" },
+    {
+      actor: "operator",
+      action: "key-revoked",
+      target: admin.id,
+      reason: 'admin: locks:acquire locks:admin on "a:"',
+    },
   ]);
   expect((await caller.audit({ headers: { "holdfast-tenant": "other" } })).length).toBe(0);
   const second = await caller.newKey({ scopes: ["locks:admin"], prefixes: ["a:"], tenant: "acme" });

@@ -102,6 +102,7 @@ async function walk(route: string, token: string, { app } = caller) {
     authorization: `Bearer ${token}`,
     "content-type": "application/json",
     "last-event-id": "0-0",
+    ...(route === "POST /v1/keys/withdraw" && { "idempotency-key": "id-of-the-call" }),
   };
   const body = BODIES[route] ? JSON.stringify(BODIES[route]) : null;
   const response = await app.request(path, { method, headers, body, signal: AbortSignal.timeout(1500) });
@@ -124,6 +125,7 @@ describe.each(TABLE)("$route", ({ route, scope, names }) => {
   test("rejects or hides names outside the API key's prefixes", async () => {
     const { status, text } = await walk(route, (await newKey({ prefixes: ["mine:"] })).key);
     if (names === "checked") expect(status, text).toBe(403);
+    else if (route === "POST /v1/keys/withdraw") expect(status, text).toBe(204);
     else expect(status, text).toBe(route.startsWith("DELETE") ? 404 : 200);
     expect(text).not.toMatch(/secret|hidden-host/);
     // Counters would also leak activity on other locks.
@@ -175,7 +177,7 @@ describe("API key management routes", () => {
     expect((await walk("DELETE /v1/keys/{id}", key)).status).toBe(404);
   });
 
-  test.each(["POST /v1/keys", "DELETE /v1/keys/{id}"])(
+  test.each(["POST /v1/keys", "POST /v1/keys/withdraw", "DELETE /v1/keys/{id}"])(
     "%s rejects a revoked key even if the instance still has it cached",
     async (route) => {
       const other = recordingClient({ ...options, keyCacheMs: 600_000 });

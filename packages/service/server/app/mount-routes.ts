@@ -1,12 +1,14 @@
 import { routes, scopeOf } from "../../protocol/index.ts";
-import { createKey, listKeys, me, revokeKey } from "../accounts/api-key-routes.ts";
+import { createKey, listKeys, me, revokeKey, withdrawKey } from "../accounts/api-key-routes.ts";
 import { listAudit } from "../accounts/audit-log.ts";
 import { checkName, requireScope } from "../accounts/permissions.ts";
+import { oncePerRequest } from "../accounts/repeated-requests.ts";
 import { history } from "../history/find-events.ts";
 import { streamEvents } from "../history/live-event-stream.ts";
 import type { Handler, Handlers, Route, ServiceApp, ServiceContext } from "../instance/handler-types.ts";
 import { jobHandlers } from "../jobs/routes.ts";
 import * as acquiring from "../locks/acquire.ts";
+import { capDefaultTtl } from "../locks/default-ttl.ts";
 import { breakLock, resize } from "../locks/force-release-and-resize.ts";
 import { inspect, listNodes } from "../locks/inspect.ts";
 import * as holding from "../locks/lease-handlers.ts";
@@ -32,13 +34,18 @@ export function mountRoutes(app: ServiceApp): void {
     watch,
     watchOnce,
     ...jobHandlers,
-    break: breakLock,
-    resize,
+    forgetKey: oncePerRequest(jobHandlers.forgetKey),
+    removeJob: oncePerRequest(jobHandlers.removeJob),
+    runAgain: oncePerRequest(jobHandlers.runAgain),
+    runManyAgain: oncePerRequest(jobHandlers.runManyAgain),
+    break: oncePerRequest(breakLock),
+    resize: oncePerRequest(resize),
     alive: (c) => c.json({ status: "ok" }),
     me,
     createKey,
     keys: listKeys,
-    revokeKey,
+    withdrawKey: oncePerRequest(withdrawKey),
+    revokeKey: oncePerRequest(revokeKey),
     audit: listAudit,
     history,
     events: streamEvents,
@@ -75,7 +82,8 @@ function mountRoute(app: ServiceApp, route: Route, handler: Handler<never>): voi
       c.set("name", name);
       checkName(c, name);
     }
-    return handler(c, { ...input, body: bodySchema && (await readBody(c.req.raw, bodySchema)) } as never);
+    const parsedBody = bodySchema && (await readBody(c.req.raw, capDefaultTtl(bodySchema, c.var.principal)));
+    return handler(c, { ...input, body: parsedBody } as never);
   };
   routeHandlers.set(`${route.method} ${route.path}`, routeHandler);
   // Use plain `:name` parameters. A regex on even one of them would stop Hono from using its fast router for any route.

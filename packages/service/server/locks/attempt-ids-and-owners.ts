@@ -1,14 +1,13 @@
 import type { Claim } from "@holdfast/sdk/commands";
 import { hash } from "@holdfast/sdk/internal";
 import { base64url } from "jose";
-import { token } from "../../protocol/index.ts";
+import { idempotencyKey } from "../accounts/repeated-requests.ts";
 import type { ServiceContext } from "../instance/handler-types.ts";
 import { stripRetrySuffix } from "../instance/quorum-nodes.ts";
 import { isElectionAttempt } from "../inventory/lock-snapshot.ts";
 import type { Principal } from "../options/options.ts";
 import { validationProblem } from "../problem-response.ts";
 import { randomToken } from "../tokens-and-hashes.ts";
-import { parseOrThrow } from "../validate-input.ts";
 
 /** A claim consists of the secret owner token and the attempt ID, which is bound to the principal. */
 
@@ -56,22 +55,13 @@ export async function claimForHeldLease(
  * idempotent.
  */
 export async function operationAttemptId(c: ServiceContext, attemptId: string | undefined): Promise<string> {
-  return attemptId === undefined ? randomToken() : scopeAttemptToPrincipal(c.get("principal"), attemptId);
+  const id = attemptId ?? idempotencyKey(c);
+  return id === undefined ? randomToken() : scopeAttemptToPrincipal(c.get("principal"), id);
 }
 
 /** Whether the client can retry and get the same lease. */
 export function hasAttemptId(c: ServiceContext, { attemptId }: OwnerAndAttemptId): boolean {
   return attemptId !== undefined || c.req.header("idempotency-key") !== undefined;
-}
-
-/**
- * Reads the `Idempotency-Key` header, with or without quotes. The spec (draft-ietf-httpapi-idempotency-key-header)
- * requires them, but many clients omit them.
- */
-function idempotencyKey(c: ServiceContext): string | undefined {
-  const header = c.req.header("idempotency-key");
-  if (header === undefined) return undefined;
-  return parseOrThrow(token, /^"(.*)"$/.exec(header)?.[1] ?? header, "Idempotency-Key");
 }
 
 function reconcileAttemptIds(

@@ -46,6 +46,8 @@ export const breakLock: Handler<"break"> = async (
   const holderSelector = targetsOneHolder
     ? (holdersBefore.find(isRequestedHolder)?.hash ?? fence?.toString() ?? holder)
     : allLeasesSelector;
+  // Date the ending before the grant that it may cause.
+  const at = Date.now();
   const broken = await commands.forceRelease(name, attempt, timeLimits(), holderSelector);
   const holdersAfter = await readHolders(c, name).catch(() => []);
   if (!broken)
@@ -60,11 +62,12 @@ export const breakLock: Handler<"break"> = async (
       isRequestedHolder(candidateHolder) && holdersAfter.every(({ hash }) => hash !== candidateHolder.hash),
   );
   const shouldRecordEachHolder = holdersBefore.length < MAX_HOLDER_EVENTS || targetsOneHolder;
+  const events: EventInput[] = shouldRecordEachHolder
+    ? await brokenLeaseEvents(c, name, revokedHolders, reason)
+    : [{ type: "broken", name, reason }];
   recordEvents(
     c,
-    shouldRecordEachHolder
-      ? await brokenLeaseEvents(c, name, revokedHolders, reason)
-      : { type: "broken", name, reason },
+    events.map((event) => ({ ...event, at })),
   );
   recordAuditEntry(c, { action: "lock-broken", target: name, reason });
   return c.json({ broken } satisfies BreakAnswer);
