@@ -124,6 +124,49 @@ describe("a failed Durable Object call", () => {
   });
 });
 
+describe.each([
+  ["generating too much load on Durable Objects", {}],
+  ["doing too many concurrent storage operations", {}],
+  ["generating too much load on Durable Objects", { overloaded: true }],
+])("the error that the account is %s, with flags %j", (problem, flags) => {
+  const cause = objectError(`Your account is ${problem}. Please back off and try again later.`, flags);
+
+  function alwaysFailing() {
+    vi.useFakeTimers();
+    onTestFinished(() => void vi.useRealTimers());
+    const fetch = vi.fn(() => Promise.reject(cause));
+    return { fetch, store: durableObjectStore({ idFromName: String, get: () => ({ fetch }) }) };
+  }
+
+  it.each(["acquire", "tryAcquire"] as const)("is retried by %s", async (method) => {
+    const { counts, store } = failingAtFirst(cause);
+    const lease = await createLocks({ store })[method]("account");
+    expect(counts.calls).toBe(2);
+    expect(await lease?.release()).toBe("released");
+  });
+
+  it("is reported as unavailable when the wait ends, without advice to shard", async () => {
+    const locks = createLocks({ store: alwaysFailing().store });
+    const failure = locks.acquire("name", { waitMs: 3000 }).catch((error) => error);
+    await vi.advanceTimersByTimeAsync(60_000);
+    const { code, message } = await failure;
+    expect([code, message]).toEqual(["unavailable", expect.stringContaining(problem)]);
+    expect(message).not.toContain("shard");
+  });
+
+  it("doesn't cause a flood: 60 waiting calls in a minute send fewer than 100 requests", async () => {
+    const { fetch, store } = alwaysFailing();
+    for (let second = 0; second < 60; second++) {
+      createLocks({ store })
+        .acquire("name", { waitMs: 30_000 })
+        .catch(() => {});
+      await vi.advanceTimersByTimeAsync(1000);
+    }
+    expect(fetch.mock.calls.length).toBeGreaterThan(30);
+    expect(fetch.mock.calls.length).toBeLessThan(100);
+  });
+});
+
 it("once rejects with code refused and reason quota if the account's spending cap is exceeded", async () => {
   const cause = objectError("Exceeded the account's spending cap for Durable Objects.", { overloaded: true });
   const store = durableObjectStore({

@@ -29,6 +29,11 @@ it.each([
   ["Exceeded the account's spending cap for Durable Objects.", { overloaded: true }, "unlocked"],
   ["database or disk is full: SQLITE_FULL", {}, "unlocked"],
   ["Durable Object is overloaded.", { overloaded: true, retryable: true }, "unavailable"],
+  [
+    "Your account is generating too much load on Durable Objects. Please back off and try again later.",
+    {},
+    "unavailable",
+  ],
   ["Too many subrequests.", {}, "unavailable"],
   ["internal error; reference = 7r2kq", {}, "unavailable"],
 ])(

@@ -3,7 +3,7 @@ import { containsSecret, isNetworkError } from "../../core/store/fetch-failure.t
 import { safeErrorMessage, withExplanation } from "../../core/store/redact-secrets.ts";
 import type { TryFailure } from "../../core/store/retry.ts";
 import type { HoldfastBinding, Storage } from "./cloudflare-types.ts";
-import { overloadError } from "./overload-cooldown.ts";
+import { type Overload, toOverloadFailure } from "./overload-cooldown.ts";
 
 const BINDING_INSTRUCTIONS =
   'Add export { HoldfastObject } from "holdfast/durable-object" to the Worker. In wrangler.jsonc, add: ' +
@@ -78,11 +78,21 @@ export function isQuotaFailure(error: unknown): boolean {
  * that Cloudflare support needs. If the binding points to the wrong class, the error may echo the request, so an error
  * that contains a secret is sanitized.
  */
-export function explainFailure(error: unknown, requestBody: string): string {
+function explainFailure(error: unknown, requestBody: string): string {
   const message = String(Object(error).message ?? error);
   return containsSecret(error, { token: "", body: requestBody })
     ? safeErrorMessage(message, [requestBody])
     : message.replace(/\.$/, "");
+}
+
+/** Cloudflare doesn't document the flags of these two errors, so only their message identifies them. */
+const ACCOUNT_OVERLOAD_ERROR = /Your account is (generating too much load|doing too many concurrent)/;
+
+export function findOverload(error: unknown, requestBody: string): Overload | undefined {
+  const { message = String(error), overloaded } = Object(error) as DurableObjectError;
+  const isAccountWide = ACCOUNT_OVERLOAD_ERROR.test(message);
+  if (!(overloaded || isAccountWide) || isQuotaFailure(error)) return undefined;
+  return { explanation: explainFailure(error, requestBody), isAccountWide };
 }
 
 /**
@@ -92,12 +102,7 @@ export function explainFailure(error: unknown, requestBody: string): string {
  * @throws HoldfastError for any other failure.
  */
 export function toRetryableFailure(error: unknown, requestBody: string): TryFailure {
-  const {
-    message = String(error),
-    retryable,
-    overloaded,
-    durableObjectReset,
-  } = Object(error) as DurableObjectError;
+  const { message = String(error), retryable, durableObjectReset } = Object(error) as DurableObjectError;
   const explanation = explainFailure(error, requestBody);
   const failureMessage = `the Durable Object failed: ${explanation}`;
   const cause = containsSecret(error, { token: "", body: requestBody }) ? undefined : error;
@@ -108,7 +113,8 @@ export function toRetryableFailure(error: unknown, requestBody: string): TryFail
       : "Change your plan, or wait for the daily reset at 00:00 UTC";
     throw new HoldfastError("refused", `${failureMessage}. ${quotaAdvice}.`, { cause, reason: "quota" });
   }
-  if (overloaded) throw overloadError(explanation, { cause });
+  const overload = findOverload(error, requestBody);
+  if (overload) return toOverloadFailure(overload, cause);
   // These errors are only identifiable by message.
   if (/does not export a fetch|SQL is not enabled|not backed by SQLite/.test(message))
     throw wrongClassError(explanation, { cause });

@@ -10,14 +10,13 @@ import { createCommandStore } from "../memory/client/command-store.ts";
 import type { CommandCall } from "../memory/command-registry.ts";
 import {
   checkBinding,
-  explainFailure,
-  isQuotaFailure,
+  findOverload,
   toRetryableFailure,
   unexpectedResponseError,
 } from "./classify-errors.ts";
 import type { DurableObjectStub, HoldfastBinding } from "./cloudflare-types.ts";
 import { GUARD_IN_NAMESPACE } from "./guard-namespace.ts";
-import { checkNotOverloaded, clearOverload, recordOverload } from "./overload-cooldown.ts";
+import { clearOverload, findRecentOverload, recordOverload, toOverloadFailure } from "./overload-cooldown.ts";
 import { encodeTaggedJson } from "./type-preserving-json.ts";
 import {
   decodeResponse,
@@ -41,9 +40,10 @@ const REQUEST_TIMEOUT_MS = 5000;
  * It supports the same features as `memoryStore()`. `transaction`, custom scripts, quorums, the lock service, and the
  * CLI require Redis.
  *
- * Requests are retried if the object restarts or doesn't respond. If the object is overloaded, the call rejects
- * immediately with `unavailable`, unless it's already waiting for its turn. For the next second, or until the object
- * responds, the Worker only sends it renewals, releases, and the results of finished runs.
+ * Requests are retried if the object restarts or doesn't respond, or if Cloudflare tells the whole account to back off.
+ * If the object is overloaded, the call rejects immediately with `unavailable`, unless it's already waiting for its
+ * turn. For a second after either kind of overload, or until the object responds, the Worker only sends it renewals,
+ * releases, and the results of finished runs.
  *
  * @param binding - The Durable Object binding from the Worker's `env`. Tests in Node can pass a `memoryStore()`, which
  * is returned unchanged.
@@ -100,7 +100,8 @@ async function sendCommand(
     options,
     async (timeLimitMs) => {
       options.signal?.throwIfAborted();
-      checkNotOverloaded(binding, commandCall);
+      const recentOverload = findRecentOverload(binding, commandCall);
+      if (recentOverload) return toOverloadFailure(recentOverload);
       options.onSend?.();
       return withTimeLimit(systemClock, timeLimitMs, options, async (getSignal) => {
         try {
@@ -117,8 +118,8 @@ async function sendCommand(
             },
           };
         } catch (error) {
-          if (Object(error).overloaded && !isQuotaFailure(error))
-            recordOverload(binding, commandCall.namespace, explainFailure(error, requestInit.body));
+          const overload = findOverload(error, requestInit.body);
+          if (overload) recordOverload(binding, commandCall.namespace, overload);
           return toRetryableFailure(error, requestInit.body);
         }
       });

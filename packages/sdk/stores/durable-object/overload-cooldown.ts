@@ -1,10 +1,11 @@
 import { systemClock } from "../../core/clock.ts";
 import { HoldfastError } from "../../core/errors.ts";
+import type { TryFailure } from "../../core/store/retry.ts";
 import type { CommandCall } from "../memory/command-registry.ts";
 import type { HoldfastBinding } from "./cloudflare-types.ts";
 
 // Failed calls trigger more calls: waiters poll again, and cancellations are retried until the store responds. That
-// would keep an object overloaded, so after an overload error, we briefly reject most calls without sending them. The
+// would keep an object overloaded, so after an overload error, we briefly fail most calls without sending them. The
 // pause ends early if the object responds to any call.
 
 const COOLDOWN_MS = 1000;
@@ -22,37 +23,50 @@ const ESSENTIAL_COMMANDS: readonly CommandCall["command"][] = [
   "finish-and-release-job",
 ];
 
-interface OverloadRecord {
-  readonly at: number;
+export interface Overload {
   readonly explanation: string;
+  /** Whether the limit covers the whole Cloudflare account instead of one object. */
+  readonly isAccountWide: boolean;
+}
+
+interface OverloadRecord extends Overload {
+  readonly at: number;
 }
 
 /** When each namespace's object was overloaded. Keyed by binding because a Worker may create a store per request. */
 const overloadsByBinding = new WeakMap<HoldfastBinding, Map<string, OverloadRecord>>();
 
-export function recordOverload(binding: HoldfastBinding, namespace: string, explanation: string): void {
-  const overload: OverloadRecord = { at: systemClock.now(), explanation };
-  overloadsByBinding.set(binding, (overloadsByBinding.get(binding) ?? new Map()).set(namespace, overload));
+export function recordOverload(binding: HoldfastBinding, namespace: string, overload: Overload): void {
+  const record: OverloadRecord = { ...overload, at: systemClock.now() };
+  overloadsByBinding.set(binding, (overloadsByBinding.get(binding) ?? new Map()).set(namespace, record));
 }
 
 export function clearOverload(binding: HoldfastBinding, namespace: string): void {
   overloadsByBinding.get(binding)?.delete(namespace);
 }
 
-/** @throws HoldfastError `unavailable` if the call must not be sent now. */
-export function checkNotOverloaded(binding: HoldfastBinding, { namespace, command }: CommandCall): void {
+/** Returns the latest overload if the call must not be sent now. */
+export function findRecentOverload(
+  binding: HoldfastBinding,
+  { namespace, command }: CommandCall,
+): Overload | undefined {
   const lastOverload = overloadsByBinding.get(binding)?.get(namespace);
-  if (lastOverload === undefined || ESSENTIAL_COMMANDS.includes(command)) return;
+  if (lastOverload === undefined || ESSENTIAL_COMMANDS.includes(command)) return undefined;
   // A Worker's clock can move backward.
-  if (Math.abs(systemClock.now() - lastOverload.at) < COOLDOWN_MS)
-    throw overloadError(lastOverload.explanation);
+  return Math.abs(systemClock.now() - lastOverload.at) < COOLDOWN_MS ? lastOverload : undefined;
 }
 
-/** The message doesn't claim that nothing happened, because an earlier try may have taken effect. */
-export function overloadError(explanation: string, options?: ErrorOptions): HoldfastError {
-  return new HoldfastError(
+/**
+ * Cloudflare says to back off and retry after an account-wide overload, but never to retry an overloaded object.
+ *
+ * @throws HoldfastError `unavailable` if only the object is overloaded. The message doesn't claim that nothing happened,
+ * because an earlier try may have taken effect.
+ */
+export function toOverloadFailure({ explanation, isAccountWide }: Overload, cause?: unknown): TryFailure {
+  if (isAccountWide) return { retry: "busy", text: explanation, cause, afterMs: COOLDOWN_MS };
+  throw new HoldfastError(
     "unavailable",
     `the Durable Object is overloaded (${explanation}). Each namespace is one object, so shard your locks across multiple namespaces.`,
-    options,
+    { cause },
   );
 }
