@@ -7,7 +7,7 @@ import { useText } from "./use-text.ts";
 
 export function Editor({ id, title, session, drafts }: DocumentInfo & { session: Session; drafts: Drafts }) {
   const lock = useLock(`document:${id}`, { idleMs: 5 * 60_000, onIdle: (): Promise<void> => text.save() });
-  const text = useText(session, drafts, id, lock.status === "held" ? lock.lease.fence : undefined);
+  const text = useText(session, drafts, id, lock.status === "held" ? lock.lease : undefined);
 
   const { failure, showingFailure } = useFailure({
     isConnected: text.isCurrent,

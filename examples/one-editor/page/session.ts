@@ -14,7 +14,7 @@ export function signIn(user: string) {
     const body = json ? JSON.stringify(json) : null;
     const signal = AbortSignal.timeout(10_000);
     const response = await fetch(path, { method, headers, body, signal }).catch(throwUnavailable);
-    if (!response.ok) throw new Error(await response.text());
+    await throwIfFailed(response);
     return response;
   }
 
@@ -34,6 +34,21 @@ export function signIn(user: string) {
     saveText: (id: string, save: { text: string; version: number; fence: number }) =>
       request("PUT", `/api/documents/${id}`, save),
   };
+}
+
+/** The server never sends HTML, and explains its rejections in plain text. A proxy's page can have any status. */
+async function throwIfFailed(response: Response): Promise<void> {
+  const { ok, status, headers } = response;
+  const type = headers.get("content-type") ?? "";
+  if (status >= 500 || (ok && type.startsWith("text/html"))) throwUnavailable(response);
+  if (ok) return;
+  const explanation = type.startsWith("text/plain") ? await response.text() : "";
+  throw Object.assign(new Error(explanation || `The request was rejected (HTTP ${status}).`), { status });
+}
+
+/** Whether the server rejected a request because the document's editor or version has changed. */
+export function isOutdated(error: unknown): boolean {
+  return error instanceof Error && "status" in error && error.status === 409;
 }
 
 /** Replaces browser-specific network errors, such as "Failed to fetch". */

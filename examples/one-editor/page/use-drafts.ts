@@ -5,6 +5,8 @@ export interface Draft {
   readonly text: string;
   /** The saved text that the user started from. */
   readonly base: string;
+  /** The texts of saves that got no confirmation, oldest first. The server may have stored any of them. */
+  readonly unconfirmed: readonly string[];
 }
 
 export type Drafts = ReturnType<typeof useDrafts>;
@@ -26,5 +28,14 @@ export function useDrafts() {
     get: (id: string) => drafts[id],
     update: (id: string, change: (draft: Draft | undefined) => Draft | undefined) =>
       setDrafts((latest) => ({ ...latest, [id]: change(latest[id]) })),
+  };
+}
+
+/** Ends a draft once the server has stored `text`, unless the user has typed more since sending it. */
+export function afterSave(text: string) {
+  return (draft: Draft | undefined): Draft | undefined => {
+    if (!draft || draft.text === text) return undefined;
+    const unconfirmed = draft.unconfirmed.slice(draft.unconfirmed.lastIndexOf(text) + 1);
+    return { ...draft, base: text, unconfirmed };
   };
 }

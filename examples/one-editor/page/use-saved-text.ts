@@ -1,5 +1,6 @@
+import type { Lease } from "holdfast";
 import { useEffect, useState } from "react";
-import type { Session } from "./session.ts";
+import { isOutdated, type Session } from "./session.ts";
 
 interface SavedText {
   readonly text: string;
@@ -13,8 +14,9 @@ interface SavedText {
 
 const POLL_MS = 2000;
 
-/** Polls the server for the saved text. Given a fencing token, it first opens the document for editing. */
-export function useSavedText(session: Session, id: string, fence: number | undefined) {
+/** Polls the server for the saved text. Given a lease, it first opens the document for editing. */
+export function useSavedText(session: Session, id: string, lease: Lease | undefined) {
+  const fence = lease?.fence;
   const [saved, setSaved] = useState<SavedText>();
   const [isSaving, setIsSaving] = useState(false);
   const mustOpen = fence !== undefined && fence !== saved?.fence;
@@ -26,7 +28,7 @@ export function useSavedText(session: Session, id: string, fence: number | undef
     async function poll() {
       if (!isWanted) return;
       const request = mustOpen ? session.openText(id, fence) : session.readText(id);
-      const content = await request.catch(() => undefined);
+      const content = await request.catch((error) => checkLease(lease, error));
       if (!isWanted) return;
       setSaved(content ? { ...content, fence, isCurrent: true } : inDoubt);
       setTimeout(poll, POLL_MS);
@@ -35,14 +37,25 @@ export function useSavedText(session: Session, id: string, fence: number | undef
     return () => {
       isWanted = false;
     };
-  }, [session, id, fence, mustOpen, isSaving]);
+  }, [session, id, lease, fence, mustOpen, isSaving]);
 
-  async function write(text: string): Promise<void> {
+  /** Saves `text`. If the server has one of the `unconfirmed` texts instead of the last known one, it's replaced too. */
+  async function write(text: string, unconfirmed: readonly string[]): Promise<void> {
     if (!saved || fence === undefined) throw new Error("The document is not open for editing.");
+    const replace = (version: number) =>
+      session.saveText(id, { text, version, fence }).then(() => version + 1);
     setIsSaving(true);
     try {
-      await session.saveText(id, { text, version: saved.version, fence });
-      setSaved({ text, version: saved.version + 1, fence, isCurrent: true });
+      const version = await replace(saved.version).catch(async (error) => {
+        if (!isOutdated(error)) throw error;
+        checkLease(lease, error);
+        // After a lost response, the newer version is our own. Browsers can also resend a request by themselves.
+        const latest = await session.readText(id);
+        if (latest.text === text) return latest.version;
+        if (latest.version === saved.version || !unconfirmed.includes(latest.text)) throw error;
+        return replace(latest.version);
+      });
+      setSaved({ text, version, fence, isCurrent: true });
     } catch (error) {
       setSaved(inDoubt);
       throw error;
@@ -52,6 +65,11 @@ export function useSavedText(session: Session, id: string, fence: number | undef
   }
 
   return { saved, isOpen: fence !== undefined && !mustOpen, isSaving, write };
+}
+
+/** A rejection may mean that the lock is gone. Extending the lease tells `useLock` now, not at the next renewal. */
+function checkLease(lease: Lease | undefined, error: unknown): undefined {
+  if (isOutdated(error)) lease?.extend().catch(() => {});
 }
 
 const inDoubt = (saved: SavedText | undefined) => saved && { ...saved, isCurrent: false };

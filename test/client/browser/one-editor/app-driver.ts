@@ -15,9 +15,10 @@ export function startOneEditor(): Promise<AppProcess> {
 export async function createUser(browser: Browser, app: AppProcess, user: string) {
   const context: BrowserContext = await browser.createBrowserContext();
   return {
-    /** Opens a document, or the list by default. */
-    async open(id = ""): Promise<Tab> {
+    /** Opens a document, or the list by default. `prepare` runs before the page loads. */
+    async open(id = "", prepare?: (page: Page) => Promise<unknown>): Promise<Tab> {
       const page = await context.newPage();
+      await prepare?.(page);
       await page.goto(`${app.url}/?user=${user}#${id}`);
       return new Tab(page);
     },
@@ -39,6 +40,10 @@ export class Tab {
   /** Pass `""` to expect no failure. */
   showsFailure(text: string): Promise<void> {
     return this.#waitFor(() => this.#text("[role=alert]"), text);
+  }
+
+  showsLabel(text: string): Promise<void> {
+    return this.#waitFor(() => this.#text("footer span"), text);
   }
 
   /** Pass `null` to expect no badge. */
