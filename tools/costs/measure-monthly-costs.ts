@@ -5,6 +5,7 @@ import { getPollDelay } from "../../packages/service/dashboard/site/state/poll-i
 import { lockService } from "../../packages/service/server/index.ts";
 
 import { type MonthlyCost, perMonth } from "./monthly-cost.ts";
+import { limitScansLikeUpstash } from "./upstash-scan-limit.ts";
 import { measureWatching } from "./watch-locks-cost.ts";
 
 interface Scenario {
@@ -48,6 +49,7 @@ const SCENARIOS: readonly Scenario[] = [
 ];
 
 export async function measureMonthlyCosts(): Promise<MonthlyCost[]> {
+  using _scanLimit = limitScansLikeUpstash();
   const gateway = await startGateway({ port: 0 });
   try {
     const months: MonthlyCost[] = [];

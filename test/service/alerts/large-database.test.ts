@@ -1,4 +1,6 @@
 import { expect, it } from "vitest";
+import { readPage } from "../../../tools/costs/check-documented-figures.ts";
+import { limitScansLikeUpstash } from "../../../tools/costs/upstash-scan-limit.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { DAY_LONG_LEASE, MINUTE_MS, sleep, startAlertsFixture } from "./service-with-webhook-fixture.ts";
 
@@ -33,6 +35,25 @@ onEveryEngine("the lock service on a database with many unrelated keys", (fixtur
     expect(names(later)).toEqual(["direct"]);
     expect(later.json.scannedAt).toBeGreaterThan(scannedAt);
   });
+
+  it.each([SORTED, "/v1/locks"])(
+    "%s scans the documented number of keys per command if COUNT is limited as on Upstash",
+    async (path) => {
+      const [, figure = ""] =
+        /([\d,]+)\s+keys/.exec(
+          readPage("docs/guides/service/costs.md").split("## Data freshness")[1] ?? "",
+        ) ?? [];
+      const scene = await startAlertsFixture(fixture, withoutAlerts);
+      using _scanLimit = limitScansLikeUpstash();
+      await scene.addOtherKeys(20_000);
+      await scene.locks().acquire("direct", DAY_LONG_LEASE);
+      expect(names(await scene.call("GET", path))).toEqual(["direct"]);
+      const scans = 20_000 / Number(figure.replaceAll(",", ""));
+      // An unsorted list starts with smaller scans.
+      expect(scene.count("SCAN")).toBeGreaterThanOrEqual(scans);
+      expect(scene.count("SCAN")).toBeLessThanOrEqual(scans + 3);
+    },
+  );
 
   it("removes unused locks from the index and keeps held ones", async () => {
     const scene = await startAlertsFixture(fixture, withoutAlerts);

@@ -8,8 +8,9 @@ import { groupKeysByTenant, type NamesByTenant, storeScanResults } from "./scan-
 // Finds locks that SDKs acquire directly, which the service can't otherwise discover. All tenants and instances share
 // one scan: progress is stored in the database, and results go into each tenant's index.
 //
-// A pass over the database takes one step per 10,000 keys. To limit cost, passes start at least
-// `steps * stepIntervalMs` apart, where `stepIntervalMs` is a value from `SCAN_STEP_INTERVALS`.
+// A pass over the database takes one step per 10,000 keys, or per 1,000 on Upstash, where a larger COUNT has no effect.
+// To limit cost, passes start at least `steps * stepIntervalMs` apart, where `stepIntervalMs` is a value from
+// `SCAN_STEP_INTERVALS`.
 
 /** Time budgeted per step. Each step is one billed command. */
 export const SCAN_STEP_INTERVALS = { viewer: 15_000, monitor: 120_000 } as const;
