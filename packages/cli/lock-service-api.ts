@@ -9,14 +9,14 @@ export interface ServiceOptions {
 }
 
 /** Sends a request and returns the JSON response. `path` is relative to the service URL. */
-export type CallService = <T>(method: string, path: string, body?: object) => Promise<T>;
+export type CallService = <T>(method: string, path: string, body?: object, requestId?: string) => Promise<T>;
 
 const REQUEST_TIMEOUT_MS = 15_000;
 const LOOPBACK_HOSTS = ["localhost", "127.0.0.1", "[::1]"];
 
 /**
- * Calls lock service routes that the client has no methods for. Never retries, because retrying a key creation would
- * create a second key.
+ * Calls lock service routes that the client has no methods for. Writes have an Idempotency-Key in case a proxy
+ * resends them. Never retries, because an older service ignores that header and would create a second key.
  *
  * @throws Failure if the service URL or API key isn't set.
  */
@@ -28,7 +28,7 @@ export function createServiceCaller({ url, connection, tenant }: ServiceOptions)
     throw new Failure(EXIT.usage, "--tenant can contain only a-z, 0-9, and hyphens.");
   useProxy(env, true);
 
-  return async (method, path, body) => {
+  return async (method, path, body, requestId = crypto.randomUUID()) => {
     const request: RequestInit = {
       method,
       // A redirect could leak the key to another host.
@@ -36,6 +36,7 @@ export function createServiceCaller({ url, connection, tenant }: ServiceOptions)
       signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
       headers: {
         authorization: `Bearer ${env.HOLDFAST_API_KEY}`,
+        ...(method !== "GET" && { "idempotency-key": requestId }),
         ...(body && { "content-type": "application/json" }),
         ...(tenant !== undefined && { "holdfast-tenant": tenant }),
       },
@@ -44,7 +45,7 @@ export function createServiceCaller({ url, connection, tenant }: ServiceOptions)
     const { status, text } = await fetch(new URL(path, baseUrl), request)
       .then(async (response) => ({ status: response.status, text: await response.text() }))
       .catch((error: Error) => {
-        throw unreachableError(error, method);
+        throw unreachableError(error);
       });
     const json = parseJson(text);
     if (status === 204 || (status < 300 && json !== undefined)) return json;
@@ -58,7 +59,7 @@ export function createServiceCaller({ url, connection, tenant }: ServiceOptions)
 /** Adds a trailing slash so that relative routes keep any path the service is mounted under. */
 function parseServiceUrl(text: string | undefined): URL {
   if (!text) throw new Failure(EXIT.config, "Set HOLDFAST_URL to the service's URL, or pass --url.");
-  const url = URL.canParse(text) ? new URL(text.replace(/\/*$/, "/")) : undefined;
+  const url = URL.canParse(text) ? new URL(text.replace(/(?<!\/)\/*$/, "/")) : undefined;
   if (!url || !/^https?:$/.test(url.protocol) || url.username || url.password || url.search)
     throw new Failure(EXIT.config, "HOLDFAST_URL must be a URL such as https://locks.example.com.");
   if (url.protocol === "http:" && !LOOPBACK_HOSTS.includes(url.hostname))
@@ -66,10 +67,9 @@ function parseServiceUrl(text: string | undefined): URL {
   return url;
 }
 
-function unreachableError({ message, cause }: Error, method: string): Failure {
+function unreachableError({ message, cause }: Error): Failure {
   const reason = cause instanceof Error && cause.message !== "" ? cause.message : message;
-  const advice = method === "GET" ? "" : " The request may have succeeded. Check with holdfast keys list.";
-  return new Failure(EXIT.unavailable, `The service cannot be reached: ${reason}.${advice}${proxyHint()}`);
+  return new Failure(EXIT.unavailable, `The service cannot be reached: ${reason}.${proxyHint()}`);
 }
 
 function chooseExitCode(status: number): number {

@@ -1,7 +1,7 @@
 import { SCOPES } from "@holdfast/service/internal";
-import type { KeyInfo } from "@holdfast/service/protocol";
+import type { CreatedKey, KeyInfo } from "@holdfast/service/protocol";
 import { type Command, InvalidArgumentError } from "commander";
-import { usageError } from "../failures-and-exit-codes.ts";
+import { EXIT, Failure, usageError } from "../failures-and-exit-codes.ts";
 import { createServiceCaller, type ServiceOptions } from "../lock-service-api.ts";
 import { escapeUnprintable, formatTimestamp, print, printMessage } from "../output/terminal-text.ts";
 import { durationOption, parseDurationArg } from "./common-options.ts";
@@ -18,6 +18,8 @@ interface CreateKeyOptions extends KeysOptions {
   readonly rate?: KeyInfo["rateLimit"];
   readonly expiresInMs?: number;
 }
+
+const UNKNOWN_OUTCOME_ADVICE = "The request may have succeeded. Check with holdfast keys list.";
 
 const HELP_TEXT = `
 Connects to the lock service at HOLDFAST_URL. HOLDFAST_API_KEY must be the operator key or have the locks:admin scope.
@@ -68,14 +70,27 @@ export function keysCommand(parent: Command): void {
 
 async function createKey(options: CreateKeyOptions): Promise<void> {
   const { label, scope, prefix, maxTtlMs, rate, expiresInMs } = options;
-  const createdKey = await createServiceCaller(options)<KeyInfo & { key: string }>("POST", "v1/keys", {
+  const body = {
     label,
     scopes: scope,
     prefixes: prefix,
     maxTtlMs,
     rateLimit: rate,
     expiresAt: expiresInMs === undefined ? undefined : Date.now() + expiresInMs,
-  });
+  };
+  const callService = createServiceCaller(options);
+  const requestId = crypto.randomUUID();
+  const createdKey = await callService<CreatedKey>("POST", "v1/keys", body, requestId).catch(
+    async (error) => {
+      if (!isUnknownOutcome(error)) throw error;
+      // The service may have created a key that nobody will see.
+      const advice = await callService("POST", "v1/keys/withdraw", undefined, requestId).then(
+        () => "The request was withdrawn and left no key. Try again.",
+        () => UNKNOWN_OUTCOME_ADVICE,
+      );
+      throw withAdvice(error, advice);
+    },
+  );
   if (options.json) return print(JSON.stringify(createdKey, undefined, 2));
   printMessage(formatKeyInfo(createdKey));
   // Only the key goes to stdout, so it can be piped into a secret store.
@@ -103,10 +118,20 @@ async function revokeKey(id: string, options: KeysOptions): Promise<void> {
     throw usageError(
       "A key ID must be the 12 letters and digits after hf_ in the key. Run holdfast keys list to see IDs.",
     );
-  await createServiceCaller(options)("DELETE", `v1/keys/${id}`);
+  await createServiceCaller(options)("DELETE", `v1/keys/${id}`).catch((error) => {
+    throw isUnknownOutcome(error) ? withAdvice(error, UNKNOWN_OUTCOME_ADVICE) : error;
+  });
   if (options.json) print(JSON.stringify({ id, revoked: true }, undefined, 2));
   else
     printMessage(`${id} is revoked. Servers that cached the key may accept it for up to 30 s (keyCacheMs).`);
+}
+
+function isUnknownOutcome(error: unknown): error is Failure {
+  return error instanceof Failure && error.exitCode === EXIT.unavailable;
+}
+
+function withAdvice({ exitCode, message }: Failure, advice: string): Failure {
+  return new Failure(exitCode, `${message.replace(/\.?$/, ".")} ${advice}`);
 }
 
 function formatKeyInfo({ id, label, tenant, scopes, prefixes, maxTtlMs, expiresAt }: KeyInfo): string {
