@@ -11,3 +11,6 @@ import "./cases/proxies-and-browser-translation.ts";
 import "./cases/accessibility.ts";
 import "./cases/list-edge-cases.ts";
 import "./cases/tenants.ts";
+import "./cases/key-form-and-paging.ts";
+import "./cases/lost-responses.ts";
+import "./cases/api-explorer.ts";

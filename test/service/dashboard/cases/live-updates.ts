@@ -203,3 +203,26 @@ test("the overview and a lock's page show each quorum node's state and vote", as
   await votes.nth(2).getByRole("cell", { name: "no one" }).waitFor();
   await visit.checkView("node-votes");
 });
+
+test("a lock's page lists each lease's end before the next grant as the events arrive", async ({
+  scene,
+  visit,
+  page,
+}) => {
+  const path = "/v1/locks/handover";
+  await visit.signIn({ at: "/#/locks/handover" });
+  await page.getByText("Live", { exact: true }).waitFor();
+  await page.getByText("This lock has no history.").waitFor();
+  const first = await scene.acquire("handover");
+  const pendingSecond = scene.acquire("handover", { waitMs: 20_000, ttlMs: 1000 });
+  await expect.poll(async () => (await scene.call("GET", path)).json.waiting, WAIT_OPTIONS).toBe(1);
+  await scene.call("POST", `${path}/release`, { owner: first.owner, fence: first.fence });
+  const second = await pendingSecond;
+  // The second holder only reports its loss after the third has the lock.
+  await scene.acquire("handover", { waitMs: 20_000 });
+  await scene.call("POST", `${path}/release`, { owner: second.owner, fence: second.fence });
+
+  await expect
+    .poll(async () => (await page.locator(".events .event").allTextContents()).reverse(), WAIT_OPTIONS)
+    .toEqual(["acquired", "released", "acquired", expect.stringMatching(/^(lost|expired)$/), "acquired"]);
+});

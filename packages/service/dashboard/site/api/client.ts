@@ -1,3 +1,5 @@
+import { systemClock } from "@holdfast/sdk";
+import { randomToken } from "@holdfast/sdk/internal";
 import type { ProblemBody } from "../../../protocol/index.ts";
 import { syncClock } from "./server-clock.ts";
 
@@ -35,6 +37,10 @@ export class ApiError extends Error {
 
 export type QueryParams = Readonly<Record<string, string | number | undefined>>;
 
+export function newRequestId(): string {
+  return randomToken(systemClock);
+}
+
 export class Api {
   readonly #headers: Record<string, string>;
   readonly #onUnauthorized: (error: ApiError) => void;
@@ -55,13 +61,15 @@ export class Api {
     return body;
   }
 
-  async send<T>(method: "POST" | "DELETE", path: string, body?: object): Promise<T> {
+  /** @param requestId - Must be the same for every try of an action, so that the service performs it once. */
+  async send<T>(requestId: string, method: "POST" | "DELETE", path: string, body?: object): Promise<T> {
     const response = await this.#fetch(path, {
       method,
       signal: withTimeout(),
-      ...(body === undefined
-        ? {}
-        : { body: JSON.stringify(body), headers: { "content-type": "application/json" } }),
+      // A request that's sent as the page closes must still arrive.
+      keepalive: true,
+      headers: { "idempotency-key": requestId, ...(body && { "content-type": "application/json" }) },
+      ...(body && { body: JSON.stringify(body) }),
     });
     return response.status === 204 ? (undefined as T) : readJson<T>(response);
   }
@@ -163,7 +171,7 @@ async function toApiError(response: Response): Promise<ApiError> {
   const problemText =
     problemBody?.detail ?? problemBody?.title ?? `The service returned HTTP ${response.status}.`;
   const fieldErrorsText = (problemBody?.errors ?? [])
-    .map(({ field, detail }) => ` ${field} ${detail}.`)
+    .map(({ field, detail }) => ` ${field} ${detail}`)
     .join("");
   return new ApiError(
     response.status,

@@ -1,6 +1,4 @@
-import { systemClock } from "@holdfast/sdk";
-import { type ExplainedKey, type ForgetResult, randomToken } from "@holdfast/sdk/internal";
-import { useMemo } from "preact/hooks";
+import type { ExplainedKey, ForgetResult } from "@holdfast/sdk/internal";
 import type { Session } from "../state/session.ts";
 import { FormDialog } from "./form-dialog.tsx";
 import { SafeText } from "./untrusted-text.tsx";
@@ -19,11 +17,9 @@ export function ClearOnceKeyDialog({
   onClose,
   onResult,
 }: ClearOnceKeyDialogProps) {
-  // A stable ID makes it safe to retry after a lost response.
-  const requestId = useMemo(() => randomToken(systemClock), []);
-  const clearOnceKey = async (form: FormData) => {
+  const clearOnceKey = async (form: FormData, requestId: string) => {
     const reason = String(form.get("reason")).trim();
-    const { state } = await session.api.send<{ state: ForgetResult }>("POST", "/v1/once/forget", {
+    const { state } = await session.api.send<{ state: ForgetResult }>(requestId, "POST", "/v1/once/forget", {
       once: key,
       id: requestId,
       fence,

@@ -22,19 +22,15 @@ export function ForceReleaseDialog({ session, lock, holder, onClose, onReleased 
   const activeLeases = selectedLeases.filter(({ hash }) =>
     lock.holders.some((currentHolder) => currentHolder.hash === hash),
   );
-  const forceRelease = async (form: FormData) => {
+  const forceRelease = async (form: FormData, requestId: string) => {
     const reason = String(form.get("reason")).trim();
     let releasedCount = 0;
     for (const { hash } of selectedLeases) {
       const { broken } = await session.api.send<BreakAnswer>(
+        `${requestId}:${hash}`,
         "DELETE",
         buildResourcePath("locks", lock.name),
-        {
-          // If the response is lost, a retry sends the same ID, so the service still reports the lease as revoked.
-          attemptId: `break:${hash}`,
-          holder: hash,
-          ...(reason !== "" && { reason }),
-        },
+        { holder: hash, ...(reason !== "" && { reason }) },
       );
       if (broken) releasedCount += 1;
     }

@@ -1,8 +1,11 @@
 import { useSignal } from "@preact/signals";
 import type { ComponentChildren } from "preact";
-import { useLayoutEffect, useRef } from "preact/hooks";
-import { ApiError } from "../api/client.ts";
+import { useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import { ApiError, newRequestId } from "../api/client.ts";
 import { TenantLabel } from "./tenant-label.tsx";
+
+/** A mistake in a form. Its message is shown to the user. */
+export class FormError extends Error {}
 
 /** `errorMessage` is the error message if submission failed. */
 export function useFormSubmit(submitForm: (form: FormData) => Promise<void>) {
@@ -15,7 +18,7 @@ export function useFormSubmit(submitForm: (form: FormData) => Promise<void>) {
     try {
       await submitForm(new FormData(event.currentTarget as HTMLFormElement));
     } catch (error) {
-      if (!(error instanceof ApiError)) throw error;
+      if (!(error instanceof ApiError || error instanceof FormError)) throw error;
       errorMessage.value = error.message;
     } finally {
       isSubmitting.value = false;
@@ -34,7 +37,8 @@ interface FormDialogProps {
   readonly leave?: string;
   readonly danger?: boolean;
   readonly disabled?: boolean;
-  readonly send: (form: FormData) => Promise<void>;
+  /** `requestId` stays the same while the dialog is open, so submitting again after a lost response is safe. */
+  readonly send: (form: FormData, requestId: string) => Promise<void>;
   readonly onClose: () => void;
   readonly children: ComponentChildren;
 }
@@ -50,7 +54,8 @@ export function FormDialog(props: FormDialogProps) {
     onClose,
     children,
   } = props;
-  const { errorMessage, busy, submit } = useFormSubmit(props.send);
+  const requestId = useMemo(newRequestId, []);
+  const { errorMessage, busy, submit } = useFormSubmit((form) => props.send(form, requestId));
   const dialogRef = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => {
     const element = dialogRef.current;

@@ -1,6 +1,6 @@
 import { useSignal } from "@preact/signals";
 import { useEffect, useRef } from "preact/hooks";
-import { setViewParams, viewParams } from "../state/url-hash-router.ts";
+import { pageCursors, setPageCursors, setViewParams, viewParams } from "../state/url-hash-router.ts";
 
 interface ToggleGroupProps<V extends string | number> {
   readonly label: string;
@@ -71,30 +71,22 @@ export function SearchField({ choice: paramName, label, maxLength, placeholder }
   );
 }
 
-/** Page cursors only move forward, so earlier ones are saved for going back. */
 interface Pagination {
   /** Undefined on the first page. */
   readonly from: string | undefined;
   readonly before: number;
-  goToNextPage(cursor: string | undefined): void;
+  goToNextPage(cursor: string): void;
   goToPreviousPage(): void;
 }
 
-/** @param listKey - Identifies the list, for example by its filter. Changing it resets to the first page. */
-export function usePagination(listKey: string): Pagination {
-  const pageCursors = useSignal<readonly (string | undefined)[]>([undefined]);
-  const currentListKey = useRef(listKey);
-  if (currentListKey.current !== listKey) {
-    currentListKey.current = listKey;
-    pageCursors.value = [undefined];
-  }
-  const setCursors = (nextCursors: readonly (string | undefined)[]) => {
-    pageCursors.value = nextCursors;
+export function usePagination(): Pagination {
+  const setCursors = (nextCursors: readonly string[]) => {
+    setPageCursors(nextCursors);
     document.getElementById("title")?.focus();
   };
   return {
     from: pageCursors.value.at(-1),
-    before: pageCursors.value.length - 1,
+    before: pageCursors.value.length,
     goToNextPage: (cursor) => setCursors([...pageCursors.value, cursor]),
     goToPreviousPage: () => setCursors(pageCursors.value.slice(0, -1)),
   };
@@ -113,7 +105,11 @@ export function Pager({ pages, cursor }: PagerProps) {
       <button type="button" disabled={pages.before === 0} onClick={pages.goToPreviousPage}>
         Previous
       </button>
-      <button type="button" disabled={cursor === undefined} onClick={() => pages.goToNextPage(cursor)}>
+      <button
+        type="button"
+        disabled={cursor === undefined}
+        onClick={() => cursor && pages.goToNextPage(cursor)}
+      >
         Next
       </button>
     </nav>

@@ -33,9 +33,9 @@ export function RunAgainDialog({ session, runs: initialRuns, onClose }: RunAgain
   const selectedRuns = useSignal<ReadonlySet<Run>>(new Set(runs));
   const rerunResults = useSignal<RunManyAgainAnswer["runs"] | null>(null);
   const force = runs.some(({ state }) => state === "succeeded");
-  const submit = async () => {
+  const submit = async (_form: FormData, requestId: string) => {
     const requestedRuns = [...selectedRuns.value].map(({ job, occurrence }) => ({ job, occurrence }));
-    const response = await session.api.send<RunManyAgainAnswer>("POST", "/v1/tasks/again", {
+    const response = await session.api.send<RunManyAgainAnswer>(requestId, "POST", "/v1/tasks/again", {
       runs: requestedRuns,
       ...(force && { force }),
     });

@@ -4,14 +4,13 @@ import "../styles/base.css";
 import "../styles/layout.css";
 import "../styles/api-reference.css";
 import {
-  apiKey,
   DescriptionText,
   describeType,
   formatSchema,
   type OpenApiDocument,
   type OperationProps,
-  TryItForm,
 } from "./openapi-explorer.tsx";
+import { apiKey, TryItForm } from "./try-it-form.tsx";
 
 function ApiReference({ api }: { api: OpenApiDocument }) {
   const operations = Object.entries(api.paths).flatMap(([path, methods]) =>

@@ -1,5 +1,3 @@
-import { signal, useSignal } from "@preact/signals";
-
 export interface OpenApiDocument {
   readonly info: { readonly title: string; readonly version: string; readonly description?: string };
   readonly paths: Readonly<Record<string, Readonly<Record<string, Operation>>>>;
@@ -57,7 +55,7 @@ export interface Schema {
   readonly maxLength?: number;
 }
 
-function resolveRef<T extends object>(api: OpenApiDocument, valueOrRef: T | OpenApiReference): T {
+export function resolveRef<T extends object>(api: OpenApiDocument, valueOrRef: T | OpenApiReference): T {
   const { $ref } = valueOrRef as Partial<OpenApiReference>;
   if ($ref === undefined) return valueOrRef as T;
   const path = $ref.replace("#/", "").split("/");
@@ -102,7 +100,7 @@ export function formatSchema(api: OpenApiDocument, schema: Schema, indent = ""):
   return [...propertyLines, ...subschemas.map((subschema) => formatSchema(api, subschema, indent))].join("");
 }
 
-function createExample(api: OpenApiDocument, schema: Schema): unknown {
+export function createExample(api: OpenApiDocument, schema: Schema): unknown {
   const {
     example,
     examples,
@@ -132,117 +130,9 @@ export function DescriptionText({ text = "" }: { text?: string | undefined }) {
   );
 }
 
-/** The API key for requests from this page. Never persisted. */
-export const apiKey = signal("");
-
 export interface OperationProps {
   readonly api: OpenApiDocument;
   readonly path: string;
   readonly method: string;
   readonly operation: Operation;
-}
-
-export function TryItForm({ api, method, path, operation }: OperationProps) {
-  const responseText = useSignal("");
-  const activeRequestController = useSignal<AbortController | undefined>(undefined);
-  const parameters = (operation.parameters ?? []).map((parameterOrRef) =>
-    resolveRef<Parameter>(api, parameterOrRef),
-  );
-  const [bodyContent] = Object.values(operation.requestBody?.content ?? {});
-
-  async function sendRequest(event: SubmitEvent): Promise<void> {
-    event.preventDefault();
-    const controller = new AbortController();
-    activeRequestController.value = controller;
-    responseText.value = "";
-    try {
-      const form = new FormData(event.currentTarget as HTMLFormElement);
-      const [url, headers] = buildUrlAndHeaders(path, parameters, form);
-      if (bodyContent) headers.set("content-type", "application/json");
-      const response = await fetch(url, {
-        method,
-        headers,
-        signal: controller.signal,
-        ...(bodyContent && { body: String(form.get("body")) }),
-      });
-      responseText.value = `HTTP ${response.status}\n\n`;
-      const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
-      for (let chunk = await reader?.read(); chunk?.value; chunk = await reader?.read())
-        responseText.value += chunk.value;
-      responseText.value = prettyPrintResponse(responseText.value);
-    } catch (error) {
-      if (!controller.signal.aborted)
-        responseText.value = `The service didn't respond: ${(error as Error).message}`;
-    } finally {
-      activeRequestController.value = undefined;
-    }
-  }
-
-  return (
-    <form class="try" onSubmit={sendRequest}>
-      {parameters.map(({ name, in: location, required, schema, description }) => (
-        <div key={name}>
-          <label>
-            <span>
-              {name} <span class="muted">{`${location}, ${describeType(schema)}`}</span>
-              {required && <span data-tone="warn"> required</span>}
-            </span>
-            <input
-              name={`${location}:${name}`}
-              required={required}
-              defaultValue={required ? String(createExample(api, schema) ?? "") : ""}
-            />
-          </label>
-          <DescriptionText text={description} />
-        </div>
-      ))}
-      {bodyContent && (
-        <label>
-          <span>Body</span>
-          <textarea
-            name="body"
-            rows={6}
-            defaultValue={JSON.stringify(createExample(api, bodyContent.schema) ?? {}, null, 2)}
-          />
-        </label>
-      )}
-      {activeRequestController.value ? (
-        <button type="button" onClick={() => activeRequestController.value?.abort()}>
-          Stop
-        </button>
-      ) : (
-        <button type="submit">Send</button>
-      )}
-      {responseText.value && (
-        // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be reachable by keyboard.
-        <pre tabIndex={0} aria-live="polite">
-          {responseText.value}
-        </pre>
-      )}
-    </form>
-  );
-}
-
-/** Resolves the URL relative to the page, which a proxy may mount under a subpath. */
-function buildUrlAndHeaders(path: string, parameters: readonly Parameter[], form: FormData): [URL, Headers] {
-  let filledPath = `.${path}`;
-  const query = new URLSearchParams();
-  const headers = new Headers(apiKey.value === "" ? {} : { authorization: `Bearer ${apiKey.value}` });
-  for (const { name, in: location } of parameters) {
-    const value = String(form.get(`${location}:${name}`));
-    if (location === "path") filledPath = filledPath.replace(`{${name}}`, encodeURIComponent(value));
-    else if (value !== "") (location === "query" ? query : headers).set(name, value);
-  }
-  const url = new URL(filledPath, document.baseURI);
-  url.search = query.toString();
-  return [url, headers];
-}
-
-function prettyPrintResponse(text: string): string {
-  const [status = "", body = ""] = text.split("\n\n", 2);
-  try {
-    return `${status}\n\n${JSON.stringify(JSON.parse(body), null, 2)}`;
-  } catch {
-    return text;
-  }
 }

@@ -1,7 +1,7 @@
 import { taskLock } from "@holdfast/sdk/cron";
 import { type ExplainedKey, explainKey, hasCode } from "@holdfast/sdk/internal";
 import { canAccessName } from "../../../protocol/allowed-lock-names.ts";
-import { ApiError } from "../api/client.ts";
+import { ApiError, newRequestId } from "../api/client.ts";
 import type { Session } from "./session.ts";
 
 export function canReadOnceKey({ me }: Session, key: string): boolean {
@@ -15,7 +15,11 @@ export async function loadOnceKey(
   options?: { withResult: boolean },
 ): Promise<ExplainedKey | undefined> {
   try {
-    return await explainKey({ look: (request) => api.send("POST", "/v1/tasks/look", request) }, key, options);
+    return await explainKey(
+      { look: (request) => api.send(newRequestId(), "POST", "/v1/tasks/look", request) },
+      key,
+      options,
+    );
   } catch (error) {
     // `refused` means that a newer version of Holdfast wrote the record.
     throw hasCode(error, "refused") ? new ApiError(409, error.code, error.message) : error;

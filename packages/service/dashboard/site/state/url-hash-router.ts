@@ -18,9 +18,21 @@ addEventListener("hashchange", () => {
   // Changing options must not reload the view.
   if (JSON.stringify(nextRoute) !== JSON.stringify(route.value)) route.value = nextRoute;
   viewParams.value = parseViewParams(location.hash);
+  pageCursors.value = history.state ?? [];
 });
 
-/** Updates options without adding a browser history entry. */
+/**
+ * The cursors that lead to a list's current page, because cursors only move forward. They're stored in the browser's
+ * history entry, so Back returns to the same page.
+ */
+export const pageCursors: Signal<readonly string[]> = signal(history.state ?? []);
+
+export function setPageCursors(cursors: readonly string[]): void {
+  history.replaceState(cursors, "");
+  pageCursors.value = cursors;
+}
+
+/** Updates options without adding a browser history entry, and returns to the list's first page. */
 export function setViewParams(changes: ViewParams): void {
   const [path = ""] = location.hash.split("?");
   const nextParams = new URLSearchParams(
@@ -29,6 +41,7 @@ export function setViewParams(changes: ViewParams): void {
   const query = nextParams.toString();
   history.replaceState(history.state, "", `${path || "#/"}${query === "" ? "" : `?${query}`}`);
   viewParams.value = Object.fromEntries(nextParams);
+  setPageCursors([]);
 }
 
 /** Links include the tenant, so they open the same page when they're copied or opened in a new tab. */

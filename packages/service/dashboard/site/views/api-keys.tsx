@@ -1,5 +1,6 @@
 import { useSignal } from "@preact/signals";
 import type { CreatedKey, KeyInfo } from "../../../protocol/index.ts";
+import { now } from "../api/server-clock.ts";
 import { CreateKeyDialog, KeyCreatedDialog, RevokeDialog } from "../components/api-key-dialogs.tsx";
 import { formatDate, formatDuration, pluralize } from "../components/formatters.ts";
 import { Pager, SearchField, usePagination } from "../components/list-controls.tsx";
@@ -27,7 +28,7 @@ interface KeyPage {
 export function ApiKeysView({ session }: { session: Session }) {
   const dialogState = useSignal<DialogState | null>(null);
   const { contains = "" } = viewParams.value;
-  const pagination = usePagination(contains);
+  const pagination = usePagination();
   const query = { contains, cursor: pagination.from, limit: PAGE_SIZE };
   const keysQuery = useQuery<KeyPage>(session, "/v1/keys", query, {
     pollIntervalMs: 30_000,
@@ -118,6 +119,7 @@ function KeyTable({ keys, onRevoke }: { keys: readonly KeyInfo[]; onRevoke: (key
         <tr key={key.id}>
           <th scope="row">
             <SafeText value={key.label} />
+            <ExpiredFlag expiresAt={key.expiresAt} />
             <TenantLabel tenant={key.tenant} />
             <code class="small muted block">{key.shown}</code>
             <span class="narrow muted small">
@@ -156,6 +158,16 @@ function KeyTable({ keys, onRevoke }: { keys: readonly KeyInfo[]; onRevoke: (key
         </tr>
       ))}
     </Table>
+  );
+}
+
+function ExpiredFlag({ expiresAt }: Pick<KeyInfo, "expiresAt">) {
+  if (expiresAt === undefined || expiresAt > now.value) return null;
+  return (
+    <>
+      {" "}
+      <span class="flag">expired</span>
+    </>
   );
 }
 

@@ -23,7 +23,7 @@ export function AuditView({ session }: { session: Session }) {
             <Table
               class="events"
               caption="Audit log, newest first"
-              columns={["Time", "Action", "Actor", "Target", ["Reason", "wide"]]}
+              columns={["Time", "Action", "Actor", "Target", ["Details", "wide"]]}
             >
               {entries.toReversed().map((entry) => (
                 <tr key={entry.id}>

@@ -14,7 +14,7 @@ const POLL_OPTIONS = { pollIntervalMs: 30_000, minIntervalMs: 5000 };
 
 export function JobsView({ session }: { session: Session }) {
   const { begins: prefix = "" } = viewParams.value;
-  const pagination = usePagination(prefix);
+  const pagination = usePagination();
   const { from: pageCursor } = pagination;
   const jobsQuery = usePoller<JobList>([session, prefix, pageCursor], POLL_OPTIONS, (signal) =>
     loadJobs(session.api, prefix, pageCursor, signal),

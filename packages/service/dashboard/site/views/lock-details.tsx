@@ -1,6 +1,7 @@
 import { candidateOnceKeys, keyFromLockName } from "@holdfast/sdk/internal";
 import { useSignal } from "@preact/signals";
 import { useEffect } from "preact/hooks";
+import { orderEvents } from "../../../protocol/event-order.ts";
 import type { HistoryBody, InspectionBody, LockEventBody } from "../../../protocol/index.ts";
 import { buildResourcePath } from "../api/client.ts";
 import { ForceReleaseDialog } from "../components/force-release-dialog.tsx";
@@ -60,7 +61,7 @@ export function LockView({ session, name }: { session: Session; name: string }) 
   const idEventPairs = [...(historyQuery.data.value?.events ?? []), ...liveEvents.value].map(
     (event) => [event.id, event] as const,
   );
-  const events = [...new Map(idEventPairs).values()].sort(compareEventsByTime).slice(-MAX_EVENTS);
+  const events = orderEvents([...new Map(idEventPairs).values()]).slice(-MAX_EVENTS);
   const forceReleaseSelection = useSignal<{ readonly holder?: Holder } | null>(null);
   const forceReleaseMessage = useSignal("");
   const lock = inspectionQuery.data.value;
@@ -182,14 +183,4 @@ function LockSummary({ lock }: { lock: InspectionBody }) {
       </DetailItem>
     </dl>
   );
-}
-
-/**
- * Sorts events by time, then by ID. IDs alone aren't enough, because an expiration only gets its ID when it's detected,
- * which can be after later events.
- */
-function compareEventsByTime(a: LockEventBody, b: LockEventBody): number {
-  const [timeA = 0, sequenceA = 0] = a.id.split("-").map(Number);
-  const [timeB = 0, sequenceB = 0] = b.id.split("-").map(Number);
-  return a.at - b.at || timeA - timeB || sequenceA - sequenceB;
 }

@@ -26,7 +26,7 @@ const KIND_OPTIONS = [
 export function LocksView({ session }: { session: Session }) {
   const filter = parseFilter(viewParams.value);
   const { prefix, contains, kind, holder, queue, sort } = filter;
-  const pagination = usePagination(JSON.stringify(filter));
+  const pagination = usePagination();
   const { from: pageCursor } = pagination;
 
   const query = { ...filter, cursor: pageCursor, limit: PAGE_SIZE };

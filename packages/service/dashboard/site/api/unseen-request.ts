@@ -1,0 +1,29 @@
+import { type Api, ApiError } from "./client.ts";
+
+const WITHDRAW_RETRY_MS = 3000;
+
+/** A request that may have created a key or lease which the user hasn't seen. It's withdrawn if the page closes. */
+export interface UnseenRequest {
+  /** Call this when the result is shown. */
+  keep(): void;
+  /** Undoes the request unless its result was shown. Retries in the background until the service responds. */
+  withdraw(): void;
+}
+
+/** Takes the ID, path, and body of the request that undoes it. */
+export function trackUnseenRequest(api: Api, requestId: string, path: string, body?: object): UnseenRequest {
+  let isSettled = false;
+  const keep = () => {
+    isSettled = true;
+    removeEventListener("pagehide", withdraw);
+  };
+  function withdraw(): void {
+    if (isSettled) return;
+    api.send(requestId, "POST", path, body).then(keep, (error) => {
+      if (error instanceof ApiError && error.isRejection) keep();
+      else setTimeout(withdraw, WITHDRAW_RETRY_MS);
+    });
+  }
+  addEventListener("pagehide", withdraw);
+  return { keep, withdraw };
+}

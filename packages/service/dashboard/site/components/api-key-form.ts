@@ -1,0 +1,80 @@
+import { useLayoutEffect, useRef } from "preact/hooks";
+import type { CreatedKey, CreateKeyRequest, Scope } from "../../../protocol/index.ts";
+import { newRequestId } from "../api/client.ts";
+import { trackUnseenRequest, type UnseenRequest } from "../api/unseen-request.ts";
+import type { Session } from "../state/session.ts";
+import { FormError } from "./form-dialog.tsx";
+
+const DAY_MS = 86_400_000;
+const MAX_PREFIXES = 20;
+
+interface Submission extends UnseenRequest {
+  readonly formText: string;
+  readonly id: string;
+  readonly body: object;
+}
+
+/**
+ * Returns the key form's submit handler. Submitting the same values again repeats the request, which returns the same
+ * key. Editing them or closing the form withdraws it, so a lost response leaves no key that nobody has seen.
+ */
+export function useKeyCreation(
+  { api, tenant }: Session,
+  onCreated: (key: CreatedKey) => void,
+): (form: FormData) => Promise<void> {
+  const latest = useRef<Submission | undefined>(undefined);
+  const abandon = () => {
+    latest.current?.withdraw();
+    latest.current = undefined;
+  };
+  useLayoutEffect(() => abandon, []);
+  return async (form) => {
+    const formText = JSON.stringify([...form]);
+    if (latest.current?.formText !== formText) {
+      const [id, body] = [newRequestId(), requestFromForm(form, tenant)];
+      abandon();
+      latest.current = { formText, id, body, ...trackUnseenRequest(api, id, "/v1/keys/withdraw") };
+    }
+    const submission = latest.current;
+    const key = await api.send<CreatedKey>(submission.id, "POST", "/v1/keys", submission.body);
+    if (latest.current !== submission) return;
+    submission.keep();
+    onCreated(key);
+  };
+}
+
+function requestFromForm(form: FormData, tenant: string) {
+  const readNumber = (name: string) => Number(form.get(name)) || undefined;
+  const [maxTtlSeconds, requests, expiresInDays] = ["maxTtl", "requests", "days"].map(readNumber);
+  const label = String(form.get("label")).trim();
+  if (label === "") throw new FormError("Enter a label.");
+  const scopes = form.getAll("scopes") as Scope[];
+  if (scopes.length === 0) throw new FormError("Choose at least one scope.");
+  const prefixes = parsePrefixes(String(form.get("prefixes")));
+  return {
+    label,
+    scopes,
+    tenant: tenant || undefined,
+    prefixes: prefixes.length === 0 ? undefined : prefixes,
+    maxTtlMs: maxTtlSeconds && maxTtlSeconds * 1000,
+    rateLimit: requests && { requests, windowMs: 60_000 },
+    expiresAt: expiresInDays && Date.now() + expiresInDays * DAY_MS,
+  } satisfies Record<keyof CreateKeyRequest, unknown>;
+}
+
+/** Names can contain `*` and commas, so guessing what they mean could give the key more names than intended. */
+function parsePrefixes(text: string): string[] {
+  const prefixes = text
+    .split("\n")
+    .map((line) => line.trim())
+    .filter((line) => line !== "");
+  const literalHint = "If your lock names contain one, use holdfast keys create.";
+  if (text.includes("*"))
+    throw new FormError(
+      `Remove the *. It isn't a wildcard, and a prefix already matches every name that starts with it. ${literalHint}`,
+    );
+  if (text.includes(","))
+    throw new FormError(`Put each prefix on its own line, without a comma. ${literalHint}`);
+  if (prefixes.length > MAX_PREFIXES) throw new FormError(`A key can have up to ${MAX_PREFIXES} prefixes.`);
+  return prefixes;
+}

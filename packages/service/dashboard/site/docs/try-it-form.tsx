@@ -1,0 +1,144 @@
+import { signal, useSignal } from "@preact/signals";
+import type { UnseenRequest } from "../api/unseen-request.ts";
+import { type ExplorerRequest, identifyRequest } from "./identify-request.ts";
+import {
+  createExample,
+  DescriptionText,
+  describeType,
+  type OperationProps,
+  type Parameter,
+  resolveRef,
+} from "./openapi-explorer.tsx";
+
+/** The API key for requests from this page. Never persisted. */
+export const apiKey = signal("");
+
+export function TryItForm({ api, method, path, operation }: OperationProps) {
+  const responseText = useSignal("");
+  /** Stays visible if a later request fails, because it may be the only copy of a lease's owner or a key. */
+  const lastSuccessText = useSignal("");
+  const activeRequestController = useSignal<AbortController | undefined>(undefined);
+  const parameters = (operation.parameters ?? []).map((parameterOrRef) =>
+    resolveRef<Parameter>(api, parameterOrRef),
+  );
+  const [bodyContent] = Object.values(operation.requestBody?.content ?? {});
+
+  async function sendRequest(event: SubmitEvent): Promise<void> {
+    event.preventDefault();
+    if (activeRequestController.value) return;
+    const controller = new AbortController();
+    activeRequestController.value = controller;
+    responseText.value = "";
+    let unseenRequest: UnseenRequest | undefined;
+    try {
+      const request = buildRequest(path, parameters, new FormData(event.currentTarget as HTMLFormElement));
+      unseenRequest = identifyRequest(operation, request, apiKey.value);
+      // Resolve the URL relative to the page, which a proxy may mount under a subpath.
+      const url = new URL(`.${request.path}`, document.baseURI);
+      url.search = request.query.toString();
+      const { headers, body } = request;
+      const response = await fetch(url, { method, headers, body, signal: controller.signal });
+      responseText.value = `HTTP ${response.status}\n\n`;
+      const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
+      for (let chunk = await reader?.read(); chunk?.value; chunk = await reader?.read())
+        responseText.value += chunk.value;
+      responseText.value = prettyPrintResponse(responseText.value);
+      if (response.ok) lastSuccessText.value = responseText.value;
+      if (response.status < 500) unseenRequest?.keep();
+    } catch (error) {
+      const outcome = controller.signal.aborted
+        ? "Stopped."
+        : `The request failed: ${(error as Error).message}`;
+      responseText.value = `${responseText.value}\n${outcome}`.trim();
+    } finally {
+      unseenRequest?.withdraw();
+      activeRequestController.value = undefined;
+    }
+  }
+
+  const isSending = activeRequestController.value !== undefined;
+  const showsLastSuccess =
+    !isSending && lastSuccessText.value !== responseText.value && lastSuccessText.value !== "";
+  return (
+    <form class="try" onSubmit={sendRequest}>
+      {parameters.map(({ name, in: location, required, schema, description }) => (
+        <div key={name}>
+          <label>
+            <span>
+              {name} <span class="muted">{`${location}, ${describeType(schema)}`}</span>
+              {required && <span data-tone="warn"> required</span>}
+            </span>
+            <input
+              name={`${location}:${name}`}
+              required={required}
+              defaultValue={required ? String(createExample(api, schema) ?? "") : ""}
+            />
+          </label>
+          <DescriptionText text={description} />
+        </div>
+      ))}
+      {bodyContent && (
+        <label>
+          <span>Body</span>
+          <textarea
+            name="body"
+            rows={6}
+            defaultValue={JSON.stringify(createExample(api, bodyContent.schema) ?? {}, null, 2)}
+          />
+        </label>
+      )}
+      {/* Separate buttons, because one that turns back into Send during a click on Stop would submit the form. */}
+      <div>
+        <button type="submit" aria-disabled={isSending} onClick={ignoreRepeatedClick}>
+          Send
+        </button>{" "}
+        <button type="button" disabled={!isSending} onClick={() => activeRequestController.value?.abort()}>
+          Stop
+        </button>
+      </div>
+      {responseText.value && <ResponseText text={responseText.value} />}
+      {showsLastSuccess && <ResponseText text={`Last successful response: ${lastSuccessText.value}`} />}
+    </form>
+  );
+}
+
+function ResponseText({ text }: { text: string }) {
+  return (
+    // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be reachable by keyboard.
+    <pre tabIndex={0} aria-live="polite">
+      {text}
+    </pre>
+  );
+}
+
+/** A fast response can arrive between the two clicks of a double click. */
+function ignoreRepeatedClick(event: MouseEvent): void {
+  if (event.detail > 1) event.preventDefault();
+}
+
+function buildRequest(
+  pathTemplate: string,
+  parameters: readonly Parameter[],
+  form: FormData,
+): ExplorerRequest {
+  let path = pathTemplate;
+  const query = new URLSearchParams();
+  const headers = new Headers(apiKey.value === "" ? {} : { authorization: `Bearer ${apiKey.value}` });
+  for (const { name, in: location } of parameters) {
+    const value = String(form.get(`${location}:${name}`));
+    if (location === "path") path = path.replace(`{${name}}`, encodeURIComponent(value));
+    else if (value !== "") (location === "query" ? query : headers).set(name, value);
+  }
+  const body = form.get("body") as string | null;
+  if (body !== null) headers.set("content-type", "application/json");
+  return { path, query, headers, body };
+}
+
+function prettyPrintResponse(text: string): string {
+  const [status = "", body = ""] = text.split("\n\n", 2);
+  try {
+    return `${status}\n\n${JSON.stringify(JSON.parse(body), null, 2)}`;
+  } catch {
+    return text;
+  }
+}
