@@ -76,8 +76,10 @@ function parseVariables(text: string): Record<string, string> {
     nameByPlaceholder.set(placeholder, name);
     return prefix + placeholder;
   });
+  // The default parser takes quadratic time on a run of blank lines.
+  const variables = parse(escapedText, { fast: true });
   return Object.fromEntries(
-    Object.entries(parse(escapedText)).map(([name, value]) => [nameByPlaceholder.get(name) ?? name, value]),
+    Object.entries(variables).map(([name, value]) => [nameByPlaceholder.get(name) ?? name, value]),
   );
 }
 

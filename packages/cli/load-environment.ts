@@ -68,7 +68,7 @@ export function checkConnectionValue(name: string, text: string): string {
       EXIT.config,
       `${name} would send the token unencrypted. Use a URL that starts with ${insecureScheme.toLowerCase()}s://.`,
     );
-  return isUrl ? text.replace(/\/+$/, "") : text;
+  return isUrl ? text.replace(/(?<!\/)\/+$/, "") : text;
 }
 
 function describeCharacter(character: string): string {

@@ -106,7 +106,7 @@ function listFromPs(): ProcessInfo[] {
   const psOutput = execFileSync("ps", ["-A", "-o", "pid=,ppid=,pgid=,stat=,lstart="], { encoding: "utf8" });
   return psOutput.split("\n").flatMap((line) => {
     const [, pid, parentPid, group, processState = "", startedAt = ""] =
-      /^\s*(\d+)\s+(\d+)\s+(\d+)\s+(\S+)\s+(.*)$/.exec(line) ?? [];
+      /^\s*(\d+)\s+(\d+)\s+(\d+)\s+(\S+)\s+(?!\s)(.*)$/.exec(line) ?? [];
     if (pid === undefined || processState.startsWith("Z")) return [];
     return [
       {

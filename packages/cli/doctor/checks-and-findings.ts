@@ -54,7 +54,9 @@ export function statusFromServerError(error: string): "not-allowed" | "not-suppo
   if (isQuotaExhausted(error)) return "unknown";
   if (/NOPERM|NOAUTH|WRONGPASS|Unauthorized|^HTTP 40[13]|ACL failure|user executing the script/i.test(error))
     return "not-allowed";
-  if (/unknown .*command|not (?:available|supported|implemented)|unsupported|no such command/i.test(error))
+  if (
+    /unknown .{0,40}command|not (?:available|supported|implemented)|unsupported|no such command/i.test(error)
+  )
     return "not-supported";
   return "unknown";
 }

@@ -54,7 +54,8 @@ function trimInvisible(text: string): string {
   // Skip the trimming regex for plain ASCII. That regex uses Unicode properties, so compiling it takes a noticeable
   // share of a Worker's CPU time.
   if (!/[^!-~]/.test(text)) return text;
-  return text.replace(/^[\s\p{Cf}]+|[\s\p{Cf}]+$/gu, "");
+  // Match what's kept, because searching for a run at the end takes quadratic time on a run in the middle.
+  return /[^\s\p{Cf}](.*[^\s\p{Cf}])?/su.exec(text)?.[0] ?? "";
 }
 
 const QUOTE_PAIRS = [`""`, "''", "``", "“”", "„“", "”“", "‘’", "«»"];

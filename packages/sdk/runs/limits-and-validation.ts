@@ -34,8 +34,16 @@ export function checkText(label: string, value: unknown, maxLength: number): str
   return value;
 }
 
+/**
+ * Normalizes a job's name or prefix, unless it's too long to be valid. Normalizing can take quadratic time, and
+ * combines at most four characters into one.
+ */
+export function normalizeJob(text: string): string {
+  return text.length > 4 * TASK_LIMITS.jobLength ? text : text.normalize("NFC");
+}
+
 export function checkJob(job: unknown): string {
-  return checkText("job", typeof job === "string" ? job.normalize("NFC").trim() : job, TASK_LIMITS.jobLength);
+  return checkText("job", typeof job === "string" ? normalizeJob(job.trim()) : job, TASK_LIMITS.jobLength);
 }
 
 export function checkFunction(label: string, fn: unknown): void {

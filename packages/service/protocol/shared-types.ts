@@ -146,7 +146,7 @@ export function displayNameFromMetadata(metadata: unknown): string | undefined {
 
 function toDisplayName(value: unknown): string | undefined {
   const text = typeof value === "number" ? String(value) : value;
-  return typeof text === "string" && /^[^\n]*\S[^\n]*$/.test(text) && text.length <= MAX_DISPLAY_NAME_LENGTH
+  return typeof text === "string" && text.length <= MAX_DISPLAY_NAME_LENGTH && /^[^\S\n]*\S[^\n]*$/.test(text)
     ? text
     : undefined;
 }

@@ -32,11 +32,13 @@ function parseJson(bytes: ArrayBuffer): unknown {
 
 /** Duplicate parameters are invalid. */
 export function readQuery<T extends z.ZodType>(url: string, schema: T): z.output<T> {
-  const searchParams = new URL(url).searchParams;
-  const entries = [...new Set(searchParams.keys())].map((key) => {
-    const values = searchParams.getAll(key);
-    return [key, values.length === 1 ? values[0] : values];
-  });
+  const valuesByKey = new Map<string, string[]>();
+  for (const [key, value] of new URL(url).searchParams) {
+    const values = valuesByKey.get(key) ?? [];
+    values.push(value);
+    valuesByKey.set(key, values);
+  }
+  const entries = [...valuesByKey].map(([key, values]) => [key, values.length === 1 ? values[0] : values]);
   return parseOrThrow(schema, Object.fromEntries(entries), "query");
 }
 

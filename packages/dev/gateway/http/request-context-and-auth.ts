@@ -72,7 +72,7 @@ export const authorize = async (
 
 const hashToken = (token: string): Buffer => createHash("sha256").update(token).digest();
 
-const BEARER_PATTERN = /^Bearer +(.+)$/i;
+const BEARER_PATTERN = /^Bearer +([^ ].*)$/i;
 
 /**
  * Returns a token's access level, or `undefined` if the token is invalid or missing. The query token is used only if

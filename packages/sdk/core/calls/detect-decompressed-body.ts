@@ -35,7 +35,10 @@ const FIRST_EVENT_TIMEOUT_MS = 1000;
 const MAX_INSPECT_BYTES = 1_048_576;
 
 function encodingsOf({ headers }: Response): string[] {
-  return (headers.get("content-encoding") ?? "").toLowerCase().split(/\s*,\s*/);
+  return (headers.get("content-encoding") ?? "")
+    .toLowerCase()
+    .split(",")
+    .map((name) => name.trim());
 }
 
 /**

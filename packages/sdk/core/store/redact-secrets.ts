@@ -53,9 +53,9 @@ export function redactToken(outcomes: readonly SendOutcome[], token: string): re
 
 /** Whatever follows one of these words may be a credential, in any format. */
 const LABELED_SECRET_PATTERN =
-  /((?:password|pwd|secret|token|key|authorization|bearer|basic|cookie)\b\S*)\s.+/is;
+  /((?:password|pwd|secret|token|key|authorization|bearer|basic|cookie)\b\S*)(\s.+)?/is;
 /** Detects a word that looks like a URL, host name, IP address, login, or `name=value` pair. */
-const ADDRESS_PATTERN = /[.:=@]\W*\w/;
+const ADDRESS_PATTERN = /[.:=@][^\w.:=@]*\w/;
 
 /**
  * Returns the message of an error from the platform or a client library, to be quoted in one of our messages. Our
@@ -66,7 +66,7 @@ const ADDRESS_PATTERN = /[.:=@]\W*\w/;
 export function safeErrorMessage(message: unknown, sentValues: readonly string[] = []): string {
   if (typeof message !== "string") return "";
   const maskedMessage = message
-    .replace(LABELED_SECRET_PATTERN, "$1 …")
+    .replace(LABELED_SECRET_PATTERN, (_, label, secret) => (secret ? `${label} …` : label))
     .replace(/\S+/g, (word) => (ADDRESS_PATTERN.test(word) ? "…" : word));
   const redactedMessage = redact(maskedMessage, sentValues).replace(/\.$/, "");
   return redactedMessage.split("…").length - 1 > redactedMessage.split(" ").length / 2 ? "" : redactedMessage;

@@ -16,7 +16,7 @@ export async function carriesSecret(request: Request, secret: string | undefined
 }
 
 async function hasBearerToken(headers: Headers, secret: string | undefined): Promise<boolean> {
-  const receivedToken = /^bearer +(.+)$/i.exec(headers.get("authorization") ?? "")?.[1];
+  const receivedToken = /^bearer +([^ ].*)$/i.exec(headers.get("authorization") ?? "")?.[1];
   // If the variable isn't set, reject everyone instead of accepting an empty secret.
   if (!secret || receivedToken === undefined) return false;
   // Digests have equal length, and the position where they differ reveals nothing about the secret.

@@ -1,4 +1,5 @@
-const SURROUNDING_QUOTES = /^["'\u2018\u2019\u201C\u201D]+|["'\u2018\u2019\u201C\u201D]+$/g;
+const SURROUNDING_QUOTES =
+  /^["'\u2018\u2019\u201C\u201D]+|(?<!["'\u2018\u2019\u201C\u201D])["'\u2018\u2019\u201C\u201D]+$/g;
 
 /**
  * Undoes changes made by editors, shells, and spreadsheets. Strips quotes, byte-order marks, and line endings, and

@@ -22,10 +22,14 @@ const ZONE_SUGGESTIONS: Readonly<Record<string, string>> = {
   PST: "America/Los_Angeles",
 };
 
+/** Far longer than any zone's name, even with pasted quotes and spaces. */
+const MAX_ZONE_LENGTH = 256;
+
 /** @throws HoldfastError `invalid-argument` for unknown zones and for abbreviations, which are ambiguous. */
 export function checkZone(timeZone: unknown): string {
   if (timeZone === "UTC") return timeZone;
-  const zone = typeof timeZone === "string" ? normalizeText(timeZone) : "";
+  const zone =
+    typeof timeZone === "string" && timeZone.length <= MAX_ZONE_LENGTH ? normalizeText(timeZone) : "";
   if (/^[a-z]{2,4}$/i.test(zone) && !SHORT_IANA_NAMES.test(zone)) {
     const suggestion = ZONE_SUGGESTIONS[zone.toUpperCase()] ?? "a name such as Europe/Berlin";
     throw invalid(`timeZone ${zone} is an abbreviation, not an IANA time zone: use ${suggestion}.`);

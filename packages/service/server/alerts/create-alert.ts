@@ -37,7 +37,7 @@ export function createAlert(
   const [firstProblem] = problems as [DetectedProblem];
   const { key, occurrence, rule, name } = firstProblem;
   const since = Math.min(...problems.map((problem) => problem.since));
-  const pageUrl = `${dashboardUrl.replace(/\/+$/, "")}/#/${rule === "overdue" || rule === "failed" ? "jobs" : "locks"}`;
+  const pageUrl = `${dashboardUrl.replace(/(?<!\/)\/+$/, "")}/#/${rule === "overdue" || rule === "failed" ? "jobs" : "locks"}`;
   const tenantQuery = tenant === undefined ? "" : `?tenant=${tenant}`;
   const baseFields = {
     id: [key, tenant ?? "", ...(occurrence === undefined ? [] : [occurrence])].join(" "),

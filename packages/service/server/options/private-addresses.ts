@@ -48,7 +48,7 @@ function isPrivateIpv4(address: number): boolean {
 }
 
 function isPrivateIpv6(address: string): boolean {
-  const url = parseUrl(`http://[${address.replace(/%.*$/, "")}]`);
+  const url = parseUrl(`http://[${address.replace(/%.*/s, "")}]`);
   if (url === undefined) return true;
   const groups = parseIpv6Groups(url.hostname.slice(1, -1));
   const [firstGroup = 0, secondGroup = 0, thirdGroup = 0] = groups;

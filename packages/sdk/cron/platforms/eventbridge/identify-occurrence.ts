@@ -1,4 +1,5 @@
 import { invalid } from "../../../core/errors.ts";
+import { TASK_LIMITS } from "../../../runs/limits-and-validation.ts";
 import { RUN_SOURCE } from "../../job/run-source.ts";
 import { describeSource } from "./describe-source.ts";
 
@@ -91,7 +92,9 @@ export function readEvent(event: unknown): RunIdentity | EventProblem {
   // That's the date of the sample event in the Lambda console and the SAM CLI.
   if (timeText.startsWith("1970-01-01")) return NO_TIME_PROBLEM;
   const identifiesRun =
-    DATE_PATTERNS.some((pattern) => pattern.test(timeText)) && !EXECUTION_ID_PATTERN.test(timeText);
+    timeText.length <= TASK_LIMITS.occurrenceLength &&
+    DATE_PATTERNS.some((pattern) => pattern.test(timeText)) &&
+    !EXECUTION_ID_PATTERN.test(timeText);
   if (job !== undefined && identifiesRun) return { job, occurrence: timeText };
   if (`${timeText} ${job ?? arn}`.includes("aws.scheduler.")) return PLACEHOLDER_PROBLEM;
   return timeText && !identifiesRun

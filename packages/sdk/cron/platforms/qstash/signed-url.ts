@@ -37,6 +37,7 @@ function matchesQuery(signedQuery: URLSearchParams, receivedQuery: URLSearchPara
   // A catch-all parameter arrives as either `slug=a/b` or `slug=a&slug=b`.
   const addedValues = [...new Set(receivedQuery.keys())]
     .filter((name) => !signedQuery.has(name))
+    .slice(0, path.length + 1) // More than the path can explain, and `getAll` reads the whole query each time.
     .map((name) => receivedQuery.getAll(name).join("/"));
   // If a host copies a segment to the query without encoding it, a plus sign becomes a space.
   return (

@@ -40,7 +40,7 @@ export async function findSignatureProblem(
   if (url === undefined && !matchesSignedUrl(jwtClaims.sub ?? "", request.url))
     return "it was signed for another path or query. If a proxy or a rewrite changes them, set the url option to the public URL";
   const bodyDigest = base64url.encode(await hash("SHA-256", new Uint8Array(await readBody())));
-  if (bodyDigest === String(jwtClaims.body).replace(/=+$/, "")) return undefined;
+  if (bodyDigest === String(jwtClaims.body).replace(/==?$/, "")) return undefined;
   return "its body doesn't match the signature. Check that no proxy or middleware changes the body";
 }
 

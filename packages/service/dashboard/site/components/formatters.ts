@@ -69,8 +69,6 @@ const INVISIBLE_CHARACTER = new RegExp(
     "(?!(?<=\\p{Extended_Pictographic}\\ufe0f?)\\u200d\\p{Extended_Pictographic})[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}\\p{Cs}\\p{Co}\\p{Cn}]",
     "[\\u034f\\u115f\\u1160\\u2800\\u3164\\uffa0]",
     "(?! )\\p{Zs}",
-    "(?<=^ *) ",
-    " (?= *$)",
   ].join("|")})`,
   "u",
 );
@@ -80,9 +78,13 @@ const INVISIBLE_CHARACTER = new RegExp(
  * the code point of one invisible character.
  */
 export function splitAtInvisible(text: string): string[] {
-  return text
-    .split(INVISIBLE_CHARACTER)
-    .map((part, index) => (index % 2 === 0 ? part : formatCodePoint(part)));
+  // Spaces are invisible only at either end. Checking that for each space would take quadratic time.
+  const [, leading = "", middle = "", trailing = ""] = /^( *)(.*[^ ])?( *)/s.exec(text) ?? [];
+  return [
+    ...[...leading].flatMap((space) => ["", space]),
+    ...middle.split(INVISIBLE_CHARACTER),
+    ...[...trailing].flatMap((space) => [space, ""]),
+  ].map((part, index) => (index % 2 === 0 ? part : formatCodePoint(part)));
 }
 
 /** Like `splitAtInvisible`, for plain-text contexts such as titles. */
