@@ -54,11 +54,20 @@ export function checkMetadata(metadata: unknown): string {
   if (metadata === undefined) return "";
   let json: string | undefined;
   let estimatedLength = 0;
+  const count = <T>(value: T): T => {
+    const hasLength = Object(value) instanceof String || Array.isArray(value) || ArrayBuffer.isView(value);
+    estimatedLength += (hasLength && Object(value).length) || 1;
+    if (estimatedLength > MAX_ESTIMATED_LENGTH) throw new RangeError();
+    return value;
+  };
   try {
-    json = JSON.stringify(metadata, (key, value: unknown) => {
-      estimatedLength +=
-        key.length + (typeof value === "string" || value instanceof Uint8Array ? value.length : 1);
-      if (estimatedLength > MAX_ESTIMATED_LENGTH) throw new RangeError();
+    json = JSON.stringify(count(metadata), (key, value: unknown) => {
+      count(key);
+      // Count binary fields in advance, because a Buffer's `toJSON` copies it into an array before the replacer sees it.
+      if (typeof count(value) === "object")
+        Object.values(value ?? {})
+          .filter(ArrayBuffer.isView)
+          .forEach(count);
       return value;
     });
   } catch {}

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef, useSyncExternalStore } from "react";
 import { MAX_WAIT_MS, MIN_TTL_MS } from "../../core/argument-limits.ts";
 import type { AcquireOptions, Lease, Renewal } from "../../core/index.ts";
+import { checkMetadata } from "../../core/validate-arguments.ts";
 import { checkIdleOptions, type IdleOptions } from "../page/user-idle-timer.ts";
 import type { LockState } from "./lock-state.ts";
 import { useProvidedLocks } from "./locks-provider.ts";
@@ -72,15 +73,28 @@ export function useLock(
     latestOnIdle.current = onIdle;
   });
 
-  const optionsJson = JSON.stringify(withDefaults(inputOptions));
+  // Invalid metadata may be huge, so it isn't serialized. `acquire` still gets it, and reports the error.
+  const { metadata } = inputOptions;
+  const isValid = isValidMetadata(metadata);
+  const optionsJson = JSON.stringify({ ...withDefaults(inputOptions), ...(!isValid && { metadata: null }) });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new invalid object on each render would retry forever.
   const store = useMemo(() => {
-    const options = JSON.parse(optionsJson) as AcquireOptions;
+    const options = { ...JSON.parse(optionsJson), ...(!isValid && { metadata }) } as AcquireOptions;
     const onIdle = (lease: Lease) => latestOnIdle.current?.(lease);
     return new UseLockStore(enabled ? { locks, name, options, idleMs, onIdle } : undefined);
-  }, [locks, name, optionsJson, idleMs, enabled]);
+  }, [locks, name, optionsJson, isValid, idleMs, enabled]);
 
   const { subscribe, getSnapshot, release, retry, takeOver } = store;
   return { ...useSyncExternalStore(subscribe, getSnapshot, getSnapshot), release, retry, takeOver };
+}
+
+function isValidMetadata(metadata: unknown): boolean {
+  try {
+    checkMetadata(metadata);
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 function withDefaults(inputOptions: UseLockOptions): AcquireOptions {

@@ -146,7 +146,7 @@ export class Redlock extends ErrorEmitter<"clientError"> {
     options: Options,
     callback?: Callback<Lock>,
   ): Promise<Lock> {
-    const resources = [resource].flat();
+    const resources = Array.isArray(resource) ? resource : [resource];
     const retryCount = options.retryCount ?? this.retryCount;
     const lockPromise = this.#redlock.acquire(resources, ttl, options).then(
       (heldLock) => new Lock(this, heldLock, retryCount),

@@ -20,12 +20,12 @@ const MAX_TOTAL_ARGUMENTS = 20_000;
 
 /** @throws HoldfastError `invalid-argument` unless a transaction can run these commands. */
 export function parseBatch(kind: BatchKind, commands: unknown): CommandBatch {
+  if (Array.isArray(commands) && commands.length > MAX_COMMANDS)
+    throw invalid(`a transaction allows at most ${MAX_COMMANDS} ${kind}s; this one has ${commands.length}.`);
   if (!Array.isArray(commands) || !Array.from(commands).every(Array.isArray)) {
     const example = kind === "read" ? '[["GET", "stock"]]' : '[["DECRBY", "stock", 1]]';
     throw invalid(`a transaction's ${kind}s must be an array of commands, each an array: ${example}.`);
   }
-  if (commands.length > MAX_COMMANDS)
-    throw invalid(`a transaction allows at most ${MAX_COMMANDS} ${kind}s; this one has ${commands.length}.`);
   const totalArguments = commands.reduce((sum, command) => sum + command.length - 1, 0);
   if (totalArguments > MAX_TOTAL_ARGUMENTS)
     throw invalid(

@@ -32,8 +32,15 @@ export interface ResponseRecording {
   afterEnd(callback: () => void): void;
 }
 
-/** @param outputMethods - Where calls are forwarded. */
-export function startRecording(response: ServerResponse, outputMethods: OutputMethods): ResponseRecording {
+/**
+ * @param outputMethods - Where calls are forwarded.
+ * @param maxBytes - If the body is longer, the recorded one is too, but its contents are meaningless.
+ */
+export function startRecording(
+  response: ServerResponse,
+  outputMethods: OutputMethods,
+  maxBytes: number,
+): ResponseRecording {
   const responseStarted = withResolvers<RecordedResponse | undefined>();
   const destroy = response.destroy.bind(response);
   let bodyController: ReadableStreamDefaultController<Bytes> | undefined;
@@ -50,6 +57,7 @@ export function startRecording(response: ServerResponse, outputMethods: OutputMe
   let isClosed = Boolean(response.closed ?? Object(response).stream?.destroyed);
   /** How much of the Content-Length is left to write. */
   let remainingBytes = Number.NaN;
+  let writtenBytes = 0;
   let status: number | undefined;
   let hasResponseStarted = false;
   let hasResponseEnded = false;
@@ -73,9 +81,14 @@ export function startRecording(response: ServerResponse, outputMethods: OutputMe
     if (!bodyController || !(typeof chunk === "string" || chunk instanceof Uint8Array)) return;
     const charset = typeof encoding === "string" ? (encoding as BufferEncoding) : "utf8";
     // Copy the chunk, because the handler may reuse its buffer.
-    const bytes = new Uint8Array(typeof chunk === "string" ? Buffer.from(chunk, charset) : chunk);
-    remainingBytes -= bytes.length;
-    bodyController.enqueue(bytes);
+    const byteLength = Buffer.byteLength(chunk, charset);
+    const roomBytes = maxBytes - writtenBytes;
+    remainingBytes -= byteLength;
+    writtenBytes += byteLength;
+    if (byteLength <= roomBytes)
+      bodyController.enqueue(new Uint8Array(typeof chunk === "string" ? Buffer.from(chunk, charset) : chunk));
+    // A longer body isn't stored, so don't copy it. The reader only needs to see that it's over the limit.
+    else if (roomBytes >= 0) bodyController.enqueue(new Uint8Array(roomBytes + 1));
   }
   const headIfFirstWrite = (args?: unknown[]) =>
     hasResponseStarted ? undefined : readResponseHead(response, args);

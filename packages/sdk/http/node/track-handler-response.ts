@@ -40,7 +40,7 @@ export function trackHandler(
   rules: ResponseStorageRules,
   lostSignal: AbortSignal,
 ): TrackedNodeHandler {
-  const recording = startRecording(nodeResponse, outputMethods);
+  const recording = startRecording(nodeResponse, outputMethods, rules.maxAnswerBytes);
   lostSignal.addEventListener("abort", recording.interrupt);
   void streamSent?.then(recording.markStreaming);
   let handlerError: unknown;

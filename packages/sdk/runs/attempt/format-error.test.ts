@@ -95,6 +95,11 @@ describe("formatError", () => {
     expect(text.isWellFormed()).toBe(true);
   });
 
+  it("leaves out a password that spans the point where a huge message is cut", () => {
+    const start = `token=${"x".repeat(99_970)} redis://ann:s3cret`;
+    expect(formatError(`${start}-and-much-more@db.example`)).toBe("token=***");
+  });
+
   it("redacts a password that spans the truncation point", () => {
     const text = formatError(
       `${"x".repeat(TASK_LIMITS.errorLength - 20)} redis://ann:s3cret-and-more@db.example`,

@@ -1,6 +1,6 @@
 import { TASK_LIMITS } from "../limits-and-validation.ts";
 import { isResponse } from "../results/classify-response.ts";
-import { keepPlainWords, redactSecrets } from "./redact-error-secrets.ts";
+import { cutMessage, keepPlainWords, redactSecrets } from "./redact-error-secrets.ts";
 
 // Formats an error for a job or key record as a single string that every version can read. The error's causes are
 // appended on the same line, because list views show only the first line.
@@ -49,7 +49,7 @@ function describeError(error: unknown): string {
   if (isResponse(error)) return `a response with status ${error.status}`;
   const { name, message } = Object(error) as ErrorFields;
   if (typeof message !== "string") return String(error);
-  return `${typeof name === "string" ? name : "Error"}: ${message}`;
+  return `${typeof name === "string" ? name : "Error"}: ${cutMessage(message)}`;
 }
 
 function addCauses(messageParts: string[], error: unknown, visitedErrors: Set<unknown>): void {

@@ -1,5 +1,5 @@
 // Redacts secrets from errors before they're stored, where every operator can see them. Errors from HTTP clients and
-// database drivers quote URLs and headers. Each pattern runs in linear time, because messages can be any length.
+// database drivers quote URLs and headers. Each pattern runs in linear time.
 
 const REDACTED = "***";
 
@@ -35,9 +35,21 @@ const PLAIN_WORD_PATTERN = /^\(?(?:[A-Za-z][a-z]{0,15}(?:'[st])?|[A-Z]{2,5}|\d{1
 const SENSITIVE_VALUE_PREFIX =
   /pass(?:w|phrase)|pwd|secret|token|key|credential|authorization|bearer|cookie|params|["`=‘“]|'(?![st]$)/i;
 
+/** Far more than is stored, because recognizing a secret can depend on the text after it. */
+const MAX_READ_LENGTH = 100_000;
+
+/** Cuts a huge message before it's copied. The cut word is dropped, because a partial secret may not be recognized. */
+export function cutMessage(message: string): string {
+  if (message.length <= MAX_READ_LENGTH) return message;
+  return message.slice(0, MAX_READ_LENGTH).replace(/\s\S{0,1000}$/, "");
+}
+
 /** Redacts secrets in known formats from an error's own message. Other formats aren't detected. */
 export function redactSecrets(message: string): string {
-  return SECRET_PATTERNS.reduce((text, pattern) => text.replace(pattern, `$1${REDACTED}`), message);
+  return SECRET_PATTERNS.reduce(
+    (text, pattern) => text.replace(pattern, `$1${REDACTED}`),
+    cutMessage(message),
+  );
 }
 
 /** Keeps only plain words, short numbers, and `allowedWords` words from a message the app didn't write. */

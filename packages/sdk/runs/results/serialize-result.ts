@@ -90,7 +90,8 @@ function encodeByType(value: unknown, encoderState: EncoderState): unknown {
   }
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) {
-    addLength(encoderState, 2);
+    // The brackets and commas.
+    addLength(encoderState, value.length + 1);
     return Array.from(value, (child, i) => encodeChild(i, child, encoderState));
   }
   const { toJSON } = value as { toJSON?: unknown };
