@@ -7,12 +7,13 @@ import { manualFiles } from "./manual.ts";
 type Item = DefaultTheme.SidebarItem;
 
 const CONTENTS = "docs/README.md";
+const MAINTAINERS = "docs/maintainers/README.md";
 const REFERENCE = "docs/reference/README.md";
 /** Matches a heading, or a list item's indentation and link or text. */
 const LINE = /^## (?<heading>.+)|^(?<indent> *)- (?:\[(?<label>.+?)\]\((?<path>.+?)\)|(?<group>.+))/gm;
 
 /**
- * Builds the sidebar from the headings and lists in `docs/README.md`.
+ * Builds the sidebar from the headings and lists in `docs/README.md`, followed by the maintainer pages.
  *
  * @throws Error if a manual page isn't listed there.
  */
@@ -38,9 +39,10 @@ export function readSidebar(): Item[] {
     parent.collapsed = depth > 2;
     parents.splice(depth, Infinity, item);
   }
+  sidebar.push({ text: "Project", collapsed: false, items: [maintainerPages(unlisted)] });
   if (unlisted.size > 0)
     throw new Error(
-      `Add these pages to ${CONTENTS}, which is the site's sidebar:\n${[...unlisted].join("\n")}`,
+      `Add these pages to ${CONTENTS} or ${MAINTAINERS}, which are the site's sidebar:\n${[...unlisted].join("\n")}`,
     );
   return sidebar;
 }
@@ -56,12 +58,22 @@ export function withOwnReference(sidebar: Item[]): DefaultTheme.SidebarMulti {
 function generatedPages(unlisted: Set<string>): Item[] {
   const [usual = [], advanced = []] = readFileSync(join(ROOT, REFERENCE), "utf8")
     .split(/^## Advanced$/m)
-    .map((part) =>
-      [...part.matchAll(/^- \[(.+?)\]\((.+?)\)/gm)].map(([, text = "", path = ""]) => {
-        const file = posix.join(posix.dirname(REFERENCE), path);
-        unlisted.delete(file);
-        return { text, link: `/${pageOf(file)}` };
-      }),
-    );
+    .map((part) => listedPages(REFERENCE, part, unlisted));
   return [...usual, { text: "Advanced", collapsed: true, items: advanced }];
+}
+
+/** The package omits these pages, so the manual's contents can't link to them. */
+function maintainerPages(unlisted: Set<string>): Item {
+  unlisted.delete(MAINTAINERS);
+  const items = listedPages(MAINTAINERS, readFileSync(join(ROOT, MAINTAINERS), "utf8"), unlisted);
+  return { text: "Maintainer documentation", link: `/${pageOf(MAINTAINERS)}`, collapsed: true, items };
+}
+
+/** Returns the links that start the list items in a part of an index page, and removes them from `unlisted`. */
+function listedPages(index: string, markdown: string, unlisted: Set<string>): Item[] {
+  return [...markdown.matchAll(/^- \[(.+?)\]\((.+?)\)/gm)].map(([, text = "", path = ""]) => {
+    const file = posix.join(posix.dirname(index), path);
+    unlisted.delete(file);
+    return { text, link: `/${pageOf(file)}` };
+  });
 }
