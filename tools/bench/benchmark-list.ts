@@ -26,7 +26,7 @@ const withExtraRuns = (bench: Bench): Bench => ({ ...bench, runs: 5 * bench.runs
 
 type Parts = Readonly<Record<string, (bench: Bench) => Promise<void>>>;
 
-/** The parts that run by default. Each has its tables in docs/maintainers/benchmarks.md. */
+/** The parts that run by default. `--docs` updates those that have a table in docs/maintainers/benchmarks.md. */
 export const DEFAULT_PARTS: Parts = {
   "round-trips": (bench) => roundTrips(bench, [5, 50]),
   cpu: (bench) => workerCpu(withExtraRuns(bench), 100),
@@ -59,7 +59,7 @@ export const DEFAULT_PARTS: Parts = {
   },
 };
 
-/** Every part that `--only` can select. `growth` only prints its table. */
+/** Every part that `--only` can select. */
 export const PARTS: Parts = {
   ...DEFAULT_PARTS,
   growth: (bench) => costPerItem(bench, "cost per item", [10, 1000], WORKLOADS),

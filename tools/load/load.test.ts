@@ -5,7 +5,7 @@ import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { descendants } from "../../test/support/list-processes.ts";
 import { runLoadTest } from "./load.ts";
 import { readOptions } from "./options.ts";
-import { formatReport, formatSummary } from "./report.ts";
+import { formatReport } from "./report.ts";
 import { TOKEN } from "./start-processes.ts";
 
 it("the load test runs SDK and HTTP clients with injected faults, and reports a key whose TTL is too long", async () => {
@@ -23,7 +23,7 @@ it("the load test runs SDK and HTTP clients with injected faults, and reports a 
 
   expect(report.problems).toEqual(["keys without a TTL, or with too long a one: holdfast:{until-tomorrow}"]);
   expect(formatReport(report)).toContain("- keys without a TTL, or with too long a one");
-  expect(formatSummary(report, ["--soak", "--docs"])).toContain("`npm run load -- --soak`: **Failed.**");
+  expect(formatReport(report)).toContain("**Failed.**");
 
   const names = ["sdk", "http", "gateway", "workerd", "engine"];
   expect(report.samples.length).toBeGreaterThan(1);

@@ -17,17 +17,6 @@ export function formatReport(report: LoadReport): string {
   ].join("\n\n");
 }
 
-/** Formats the part of the report that goes in the docs. `args` are the run's command-line arguments. */
-export function formatSummary(report: LoadReport, args: readonly string[]): string {
-  const flags = args.filter((arg) => arg !== "--docs").join(" ");
-  return [
-    `\`npm run load${flags && ` -- ${flags}`}\`: ${formatResult(report)}`,
-    formatClients(report),
-    ...(report.rates.length > 0 ? [formatRates(report)] : []),
-    ...(report.trends.length > 0 ? [formatTrends(report)] : []),
-  ].join("\n\n");
-}
-
 /** Formats a progress line for the terminal. */
 export function formatSample(sample: Sample): string {
   const { minutes, processes, engine, violations } = sample;

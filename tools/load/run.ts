@@ -1,11 +1,10 @@
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { redisServerPath } from "../../packages/dev/testing/node/index.ts";
 import { createShutdownSignal } from "../../scripts/start/demo-report.ts";
-import { withResults } from "../support/markdown.ts";
 import { runLoadTest } from "./load.ts";
 import { type LoadOptions, readOptions, USAGE } from "./options.ts";
-import { formatReport, formatSample, formatSummary } from "./report.ts";
+import { formatReport, formatSample } from "./report.ts";
 
 // Entry point for `npm run load` and `npm run load -- --soak`.
 
@@ -44,13 +43,9 @@ async function run(options: LoadOptions): Promise<number> {
   const report = await runLoadTest(options, stopSignal, {
     onSample: (sample) => process.stderr.write(`${formatSample(sample)}\n`),
   });
-  const { command, page, report: file } = options;
+  const file = options.report;
   mkdirSync(dirname(file), { recursive: true });
   writeFileSync(file, `${JSON.stringify(report, null, 2)}\n`);
   process.stdout.write(`\n${formatReport(report)}\n\nAll figures are in ${file}.\n`);
-  if (page) {
-    const summary = formatSummary(report, process.argv.slice(2));
-    writeFileSync(page, withResults(readFileSync(page, "utf8"), { [command]: summary }));
-  }
   return report.problems.length === 0 ? 0 : 1;
 }
