@@ -50,11 +50,11 @@ const call = (url: string, key: string, body?: object) =>
     ...(body && { method: "POST", body: JSON.stringify(body) }),
   });
 
-/** Creates the Redis user that the guide describes, and returns the settings to connect as that user. */
+/** Creates the Redis user that the settings reference describes, and returns the settings to connect as that user. */
 async function withDocumentedAcl(redisUrl: string): Promise<Record<string, string>> {
-  const page = readFileSync(new URL("../../docs/guides/service/README.md", import.meta.url), "utf8");
+  const page = readFileSync(new URL("../../docs/reference/settings.md", import.meta.url), "utf8");
   const rules = /^ACL SETUSER service on >TOKEN (.+)$/m.exec(page)?.[1]?.split(" ") ?? [];
-  const more = /`(\+\w[^`]*)`/.exec(page)?.[1]?.split(" ") ?? [];
+  const more = /`(\+command[^`]*)`/.exec(page)?.[1]?.split(" ") ?? [];
   const admin = new Redis(redisUrl);
   await admin.call("ACL", "SETUSER", "service", "on", ">secret", ...rules, ...more);
   admin.disconnect();

@@ -19,6 +19,8 @@ const server = await loadRecipe("browser-tab-lock-service", {
   edits: { "const { user } = c.var;": 'const user = "ann";' },
 });
 
+const clientGuide = await loadRecipe("service-client-get-token", spec);
+
 function jsDocExample(file: string): string {
   const [, code = ""] = /@example\n \* ```\w+\n(.*?) \* ```/s.exec(read(`packages/sdk/${file}`)) ?? [];
   return code.replace(/^ \*/gm, "");
@@ -76,14 +78,14 @@ onEveryEngine("the browser and React samples", (f) => {
     },
   );
 
-  /** Serves the browser guide's routes to a page at this URL. */
+  /** Serves the JWT sample's routes to a page at this URL. */
   async function fetchFrom(pageUrl: string) {
     for (const name of ["LOCK_OPERATOR_KEY", "LOCK_TOKEN_SECRET"]) vi.stubEnv(name, SECRET);
     const { app } = await startRecipe(server);
     return (url: string, init?: RequestInit) => app.fetch(new Request(new URL(url, pageUrl), init));
   }
 
-  it("the React page gets its lock with a token from the browser guide's server", async () => {
+  it("the React page gets its lock with a token from the JWT sample's server", async () => {
     const fetch = await fetchFrom("https://app.test/");
     const useLock = vi.fn((_name: string) => ({ status: "waiting" }));
     const { SignedIn, getToken, mocks } = reactPage;
@@ -93,12 +95,16 @@ onEveryEngine("the browser and React samples", (f) => {
     expect(await client.request(useLock.mock.lastCall?.[0] ?? "", () => "editing")).toBe("editing");
   });
 
-  it("the browser-tab example gets a token if its page has a nested path", async () => {
+  it.each([
+    ["the browser-tab example", plainPage],
+    ["the client guide's sample", clientGuide],
+  ])("%s gets a token if its page has a nested path", async (_, sample) => {
     const fetch = await fetchFrom("https://app.test/documents/terms");
     const document = { documentElement: { dataset: {} }, getElementById: () => new EventTarget() };
-    const { client: options } = await startRecipe(plainPage, {
-      modules: { "holdfast/client": { createClient: (options: object) => options } },
-      globals: { fetch, document, location: { search: "" } },
+    const createClient = (options: object) => options;
+    const { client: options } = await startRecipe(sample, {
+      modules: { "holdfast/client": { createClient } },
+      globals: { createClient, fetch, document, location: { search: "" } },
     });
     expect((await options.getToken()).split(".")).toHaveLength(3);
   });

@@ -40,6 +40,19 @@ export interface Gateway {
 /**
  * Starts an Upstash-compatible REST server, backed by an embedded database or any Redis server.
  *
+ * It supports Upstash's request formats, pipelines, transactions, event streams, and headers, and browsers can call it
+ * from any origin. Like Upstash, it rejects blocking commands and connection-level commands such as `SELECT`, `MULTI`,
+ * and `WATCH`. `WAIT` waits for all earlier writes to replicate. A failed command returns 400. A 503 means that the
+ * database was down or didn't respond, so the command may or may not have run.
+ *
+ * Unlike Upstash, it has no read regions, `ACL RESTTOKEN`, or JSON and search modules. It also lacks any commands that
+ * its server lacks, such as `DELEX` on Valkey 9 and `SET … IFEQ` on Redis 7. If a published message contains line
+ * breaks, an `@upstash/redis` subscriber receives only the first line. The gateway honors a `SCAN` `COUNT` above 1,000,
+ * which has no effect on Upstash.
+ *
+ * The embedded database listens on a random loopback port without a password. If it crashes, pending requests get a 503
+ * and it's replaced with an empty one.
+ *
  * @throws TypeError for an invalid option, EngineUnavailableError if the engine is unreachable, or the system error
  * (`code` "EADDRINUSE") if the port is in use.
  * @example

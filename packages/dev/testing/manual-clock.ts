@@ -31,7 +31,8 @@ const MAX_TIMER_MS = 2_147_483_647;
 const MAX_TIMERS_PER_INSTANT = 10_000;
 
 /**
- * Creates a test clock whose time passes only in `advance` and `freeze`.
+ * Creates a test clock whose time passes only in `advance` and `freeze`. Pass the same clock to `createLocks`, the
+ * store, and `faultyFetch`.
  *
  * @param startWallMs Initial wall clock time, in milliseconds since the Unix epoch. Default: 1 January 2026.
  * @param seed An integer that makes `randomBytes` reproducible. Default: the platform's secure random bytes.

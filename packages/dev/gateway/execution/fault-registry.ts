@@ -51,7 +51,11 @@ export interface Fault {
   delayMs?: number;
   /** HTTP status for "status", from 200 to 599. Default: 503. */
   status?: number;
-  /** Error message for "status", such as "ERR max requests limit exceeded". Default: "ERR injected fault". */
+  /**
+   * Error message for "status". To simulate Upstash's errors, use status 400 with "ERR max requests limit exceeded",
+   * "ERR DB capacity quota exceeded", or "READONLY Writes are temporarily rejected due to server upgrade". Default:
+   * "ERR injected fault".
+   */
   error?: string;
   /** Response headers for "status", such as `{ "retry-after": "1" }`. */
   headers?: Record<string, string>;
@@ -59,7 +63,8 @@ export interface Fault {
   afterExecuting?: boolean;
   /**
    * How many `redis.call` or `redis.pcall` calls "stop-script" allows. A script with fewer calls finishes normally. Use
-   * `Infinity` to just count calls. Default: 0.
+   * `Infinity` to just count calls. To test every stopping point, count up from 0 until `faults.lastScript.stopped` is
+   * `false`. Only scripts loaded through the gateway can be stopped, not Redis functions. Default: 0.
    */
   afterCalls?: number;
   /**

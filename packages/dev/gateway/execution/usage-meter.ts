@@ -8,7 +8,10 @@ export interface MeterReading {
   requests: number;
   /** Commands in those requests. A script counts as one. */
   commands: number;
-  /** Billed commands. A script counts as one, plus one per call inside it. A transaction adds 2. */
+  /**
+   * Commands as Upstash bills them. A script counts as one, plus one per call inside it. A transaction adds 2. The count
+   * comes from Redis's statistics, so on a shared server it includes other clients' commands.
+   */
   billedCommands: number;
   /** Request body bytes. */
   bytesIn: number;

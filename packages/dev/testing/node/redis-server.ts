@@ -57,7 +57,7 @@ export interface RedisServer extends AsyncDisposable {
 
 /**
  * Starts a real `redis-server` on a free local port, with its own data folder and no persistence. Resolves when it
- * responds. The server stops automatically when this process exits.
+ * responds. The server stops automatically when this process exits. Requires a POSIX system.
  *
  * @throws Error if `redis-server` isn't installed or doesn't start. The message includes its last log lines.
  * @example

@@ -13,9 +13,9 @@ import {
   testService,
 } from "../test-service.ts";
 
-// Tests every route with every kind of restricted key, against the table in docs/guides/service/accounts.md.
+// Tests every route with every kind of restricted key, against the table in docs/reference/service.md.
 
-const page = readFileSync(new URL("../../../../docs/guides/service/accounts.md", import.meta.url), "utf8");
+const page = readFileSync(new URL("../../../../docs/reference/service.md", import.meta.url), "utf8");
 const TABLE = [
   ...page.matchAll(/^\| (`(?:GET|POST|DELETE) .+) \| (\S+) \| (checked|filtered|–) \|$/gm),
 ].flatMap(([, listed = "", scope = "", names]) =>
@@ -109,7 +109,7 @@ async function walk(route: string, token: string, { app } = caller) {
   return { status: response.status, text: await response.text() };
 }
 
-test("the table in accounts.md lists every authenticated route with its required scope", () => {
+test("the table in the service reference lists every authenticated route with its required scope", () => {
   const signed = Object.values(routes).filter(({ security }) => security.length > 0);
   expect(TABLE.map(({ route, scope }) => `${route} ${scope}`).sort()).toEqual(
     signed.map((route) => `${route.method.toUpperCase()} ${route.path} ${scopeOf(route)}`).sort(),

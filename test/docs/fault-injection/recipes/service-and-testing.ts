@@ -6,6 +6,7 @@ import { insertWorkInto, serialized } from "./recipe-spec.ts";
 export const recipes: Recipes = {
   "examples/one-editor/server/locks.ts": serialized(requestViaService("service")),
   "browser-tab-lock-service": serialized(requestViaService("service")),
+  "service-hono-lock-service": serialized(requestViaService("default")),
   "react-publish": serialized((app) => app.publish("42"), insertWorkInto("async (lease) =>")),
 };
 
@@ -22,13 +23,10 @@ export const excluded: ExcludedSamples = {
     "testing-cron-route",
     "testing-cron-before-each",
     "testing-cron-cloudflare-cron",
-    "test-tools-drop-reply",
-    "test-tools-manual-clock",
-    "test-tools-store-contract",
   ],
   "It sets something up, and has no work of its own.": [
     "examples/one-editor/server/main.ts",
-    "service-operations-open-telemetry",
+    "service-hono-dashboard",
     "commands-create-locks-over",
   ],
   "It is for a page, whose failures need a browser: see test/client/browser.": [
@@ -38,12 +36,14 @@ export const excluded: ExcludedSamples = {
     "examples/one-editor/page/lock-banner.tsx",
     "examples/one-editor/page/main.tsx",
     "examples/one-editor/page/session.ts",
+    "examples/one-editor/page/use-saved-text.ts",
+    "examples/one-editor/page/use-text.ts",
     "examples/one-editor/server/app.ts",
     "browser-tab-watch-locks",
     "react-use-lock",
     "service-client-semaphore",
     "service-client-keep-in-page",
-    "service-client-show-warning",
+    "service-client-get-token",
   ],
   "It needs a service binding, so cloudflare-service-binding.test.ts runs it in workerd.": [
     "service-client-locks-key",
