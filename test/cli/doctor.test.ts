@@ -22,8 +22,8 @@ import { setupCli } from "./cli.ts";
 /** Empty variables are treated as unset. */
 const NOTHING = { UPSTASH_REDIS_REST_URL: "", UPSTASH_REDIS_REST_TOKEN: "" };
 const cli = setupCli();
-const stores = readFileSync(new URL("../../docs/guides/stores.md", import.meta.url), "utf8");
-const [, documented = ""] = /^ACL SETUSER locks on >TOKEN (.+)$/m.exec(stores) ?? [];
+const settings = readFileSync(new URL("../../docs/reference/settings.md", import.meta.url), "utf8");
+const [, documented = ""] = /^ACL SETUSER locks on >TOKEN (.+)$/m.exec(settings) ?? [];
 
 type Way = { readonly redis: string } | { readonly rest: string; readonly token?: string };
 

@@ -9,14 +9,14 @@ import { testClients } from "../stores/redis/client-factories.ts";
 
 // Tests TCP clients and the commands in docs/guides/on-call.md with exactly the documented permissions.
 
-function rulesIn(page: string, pattern: RegExp): string[] {
-  const text = readFileSync(new URL(`../../docs/guides/${page}`, import.meta.url), "utf8");
-  return pattern.exec(text)?.[1]?.split(" ") ?? expect.fail(`${page} doesn't match ${pattern}`);
+function rulesIn(pattern: RegExp): string[] {
+  const text = readFileSync(new URL("../../docs/reference/settings.md", import.meta.url), "utf8");
+  return pattern.exec(text)?.[1]?.split(" ") ?? expect.fail(`settings.md doesn't match ${pattern}`);
 }
-const ofLocks = rulesIn("stores.md", /^ACL SETUSER locks on >TOKEN (.+)$/m);
-const ofTcp = rulesIn("stores.md", /^\| TCP client \| `(.+?)`/m);
-const ofListing = rulesIn("stores.md", /^\| `locks\.list\(\)`.* \| `(.+?)`/m);
-const ofJobs = rulesIn("cron.md", /^(\+hsetnx .+)$/m);
+const ofLocks = rulesIn(/^ACL SETUSER locks on >TOKEN (.+)$/m);
+const ofTcp = rulesIn(/^\| TCP client \| `(.+?)`/m);
+const ofListing = rulesIn(/^\| `locks\.list\(\)`.* \| `(.+?)`/m);
+const ofJobs = rulesIn(/^\| Cron jobs \| `(.+?)`/m);
 
 describe.skipIf(!realRedis())("a TCP user with the documented Redis ACL permissions", () => {
   let server: RedisServer;

@@ -15,13 +15,13 @@ import { upstashStore } from "../../packages/sdk/stores/upstash/index.ts";
 import { cronClient } from "../cron/client-helpers.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 
-// Tests a token with exactly the permissions in docs/guides/stores.md, applied to the gateway's Redis user.
+// Tests a token with exactly the permissions in docs/reference/settings.md, applied to the gateway's Redis user.
 
 const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 const documented =
-  /^ACL SETUSER locks on >TOKEN (.+)$/m.exec(read("docs/guides/stores.md"))?.[1]?.split(" ") ?? [];
+  /^ACL SETUSER locks on >TOKEN (.+)$/m.exec(read("docs/reference/settings.md"))?.[1]?.split(" ") ?? [];
 /** Additional permissions for jobs. */
-const ofJobs = /^(\+hsetnx .+)$/m.exec(read("docs/guides/cron.md"))?.[1]?.split(" ") ?? [];
+const ofJobs = /^\| Cron jobs \| `(.+?)`/m.exec(read("docs/reference/settings.md"))?.[1]?.split(" ") ?? [];
 /** Commands that only the gateway and this test need. */
 const OWN = ["+acl", "+command", "+info"];
 const EVERYTHING = ["allkeys", "allchannels", "+@all"];

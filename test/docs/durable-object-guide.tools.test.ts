@@ -1,15 +1,17 @@
 import { execFile } from "node:child_process";
-import { readFile } from "node:fs/promises";
 import { promisify } from "node:util";
 import { describe, expect, it, vi } from "vitest";
+import { read } from "./fault-injection/code-samples.ts";
 import { blocksOf } from "./markdown-code-blocks.ts";
 import { createProject, startWranglerDev, WAIT_OPTIONS } from "./wrangler-project.ts";
 
 // Follows the guide verbatim, with the packed package under `wrangler dev`. snippets.tools.test.ts checks its types.
 
 const PAGE = "docs/guides/durable-object.md";
-const page = await readFile(new URL(`../../${PAGE}`, import.meta.url), "utf8");
-const blocks = blocksOf("app", PAGE, page);
+const RECIPES = "examples/recipes/src/durable-object";
+const README = `${RECIPES}/README.md`;
+const page = read(PAGE);
+const blocks = [PAGE, README].flatMap((path) => blocksOf("app", path, read(path)));
 const shown = (path: string) => blocks.find(({ note }) => note === `first/${path}`)?.code ?? "";
 const filesOf = (...paths: string[]) => Object.fromEntries(paths.map((path) => [path, shown(path)]));
 const execute = promisify(execFile);
@@ -18,7 +20,7 @@ const execute = promisify(execFile);
 const OWN_TOML = 'name = "shop"\nmain = "src/index.ts"\ncompatibility_date = "2026-11-02"\n';
 const SECRET = "a-secret-of-this-test";
 const migration = /`(\{ "tag".*?)`/.exec(page)?.[1];
-const mount = /`(if \(new URL.*?)`/.exec(page)?.[1];
+const mount = /`(if \(new URL.*?)`/.exec(read(README))?.[1];
 const withMigration = shown("wrangler.jsonc").replace(/"exports".*/, `"migrations": [${migration}]`);
 
 describe("the Durable Object guide", { timeout: 120_000 }, () => {
@@ -60,7 +62,8 @@ describe("the Durable Object guide", { timeout: 120_000 }, () => {
         return createOnce(options)("broken", () => Promise.reject(new Error("no such customer")))
           .catch(() => admin(request, env, ctx, {}));`;
     const project = await createProject({
-      ...filesOf("wrangler.jsonc", "src/admin.ts"),
+      ...filesOf("wrangler.jsonc"),
+      "src/admin.ts": read(`${RECIPES}/admin.ts`),
       ".dev.vars": `ADMIN_SECRET=${SECRET}`,
       "src/index.ts":
         'import { createLocks } from "holdfast";\nimport { admin } from "./admin.ts";\n' +
@@ -151,7 +154,8 @@ describe("the Durable Object guide", { timeout: 120_000 }, () => {
         sent.push(typeof env.HOLDFAST);
       }`;
     const project = await createProject({
-      ...filesOf("wrangler.jsonc", "src/admin.ts"),
+      ...filesOf("wrangler.jsonc"),
+      "src/admin.ts": read(`${RECIPES}/admin.ts`),
       ".dev.vars": `ADMIN_SECRET=${SECRET}`,
       "src/index.ts":
         'import { createCron } from "holdfast/cron";\nimport { admin } from "./admin.ts";\n' +
@@ -228,8 +232,25 @@ describe("the Durable Object guide", { timeout: 120_000 }, () => {
       expect((await fetch(`http://${host}/webhook`, { method: "POST", body })).status, body).toBe(400);
   });
 
-  it("the sample Worker's unit test passes in Node", async () => {
-    const project = await createProject(filesOf("src/index.ts", "src/index.test.js"));
+  it("the sample Worker handles an event once in Node if its binding is a memory store", async () => {
+    const project = await createProject({
+      ...filesOf("src/index.ts"),
+      "src/index.test.js": `
+        import { memoryStore } from "holdfast/memory";
+        import { expect, test, vi } from "vitest";
+        import worker from "./index.ts";
+
+        test("an event is handled once", async () => {
+          const env = { HOLDFAST: memoryStore() };
+          const log = vi.spyOn(console, "log");
+          const deliver = () => {
+            const request = new Request("https://example.com/webhook", { method: "POST", body: '{"id":"evt_1"}' });
+            return worker.fetch(request, env, { waitUntil() {} });
+          };
+          await Promise.all([deliver(), deliver()]);
+          expect(log).toHaveBeenCalledOnce();
+        });`,
+    });
     const { stdout } = await execute(process.execPath, ["node_modules/vitest/vitest.mjs", "run"], project);
     expect(stdout).toContain("1 passed");
   });
@@ -296,12 +317,13 @@ describe("the Durable Object guide", { timeout: 120_000 }, () => {
 
   it("migrating namespaces runs each key once and keeps locks exclusive while two deployments overlap", async () => {
     const project = await createProject({
-      ...filesOf("wrangler.jsonc", "src/move.ts"),
+      ...filesOf("wrangler.jsonc"),
+      "src/once-in-both.ts": read(`${RECIPES}/once-in-both.ts`),
       "src/index.ts": `
         import { createGuard, createLocks } from "holdfast";
         import { durableObjectStore } from "holdfast/durable-object";
         import { createOnce } from "holdfast/once";
-        import { onceInBoth } from "./move.ts";
+        import { onceInBoth } from "./once-in-both.ts";
         export { HoldfastObject } from "holdfast/durable-object";
         let runs = 0;
         let holders = 0;

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { onceInBoth } from "../../examples/recipes/src/durable-object/once-in-both.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { DAY_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
@@ -10,7 +11,6 @@ const load = async (id: string, globals = {}) =>
   (await loadRecipe(id, { runs: "once", call: undefined }))({ modules: {}, globals });
 const log = vi.fn();
 const { default: worker } = await load("durable-object-worker", { console: { log } });
-const { onceInBoth } = await load("durable-object-once-in-both");
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ["Date"] }));
 afterEach(() => void vi.useRealTimers());
@@ -28,7 +28,7 @@ it("the Durable Object guide's webhook skips an event that's resent after 30 day
   expect(runs).toEqual([1, 1, 2]);
 });
 
-it("the Durable Object guide's migration skips an event that's resent after 30 days, with or without the old call", async () => {
+it("onceInBoth skips an event that's resent after 30 days, with or without the old call", async () => {
   const [store, work] = [memoryStore(), vi.fn(async () => {})];
   const [newOnce, oldOnce] = [createOnce({ store, namespace: "tenant-1" }), createOnce({ store })];
   await onceInBoth(newOnce, oldOnce, "payments:evt_1", work);

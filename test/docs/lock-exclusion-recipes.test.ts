@@ -11,7 +11,6 @@ const upstashLock = await loadSample("migrating-upstash-lock", { 'console.log("w
 const invoice = await loadSample("sharing-add-line", { 'console.log("added a line")': "work()" });
 const partner = await loadSample("limit-concurrency");
 const partnerWithTen = await loadSample("limit-concurrency", { "permits: 5": "permits: 10" });
-const stock = await loadSample("region");
 
 onEveryEngine("exclusion in the locks guides", (f) => {
   useEmptyDatabase(f);
@@ -79,18 +78,5 @@ onEveryEngine("exclusion in the locks guides", (f) => {
       while (await slots.tryAcquire()) granted++;
       expect(granted).toBe(expected);
     });
-  });
-
-  it("the stock sample counts every sale if a lagging replica serves plain reads", async () => {
-    const toPrimary = fetch;
-    vi.stubGlobal("fetch", async (url: string, init: RequestInit) => {
-      const body = JSON.parse(String(init.body ?? "[]"));
-      const isPipeline = Array.isArray(body[0]);
-      const commands: string[][] = isPipeline ? body : [body];
-      if (!commands.every(([name]) => /^(get|eval(sha)?_ro)$/i.test(name ?? ""))) return toPrimary(url, init);
-      return Response.json(isPipeline ? commands.map(() => ({ result: 10 })) : { result: 10 });
-    });
-    await stock(QUIET);
-    expect(await f.gateway.command("GET", "stock:lamp")).toBe("8");
   });
 });

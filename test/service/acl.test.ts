@@ -9,19 +9,15 @@ import { lockService } from "../../packages/service/server/index.ts";
 import { OPERATOR_KEY, sendAndWait } from "../../packages/service/server/test-service.ts";
 import { clearBeforeRetry } from "../support/flush-database-before-retry.ts";
 
-// Tests a token with exactly the permissions in docs/guides/service/README.md. On the real engine, the gateway uses a
+// Tests a token with exactly the permissions in docs/reference/settings.md. On the real engine, the gateway uses a
 // matching ACL user.
 
-const rulesIn = (page: string) =>
-  /^ACL SETUSER \w+ on >TOKEN (.+)$/m
-    .exec(readFileSync(new URL(`../../docs/${page}`, import.meta.url), "utf8"))?.[1]
-    ?.split(" ") ?? [];
-const documented = rulesIn("guides/service/README.md");
+const page = readFileSync(new URL("../../docs/reference/settings.md", import.meta.url), "utf8");
+const rulesIn = (pattern: RegExp) =>
+  pattern.exec(page)?.[1]?.split(" ") ?? expect.fail(`settings.md doesn't match ${pattern}`);
+const documented = rulesIn(/^ACL SETUSER service on >TOKEN (.+)$/m);
 /** Permissions for locks and jobs are tested in separate files. */
-const ofJobs = /^(\+hsetnx .+)$/m.exec(
-  readFileSync(new URL("../../docs/guides/cron.md", import.meta.url), "utf8"),
-);
-const tested = [...rulesIn("guides/stores.md"), ...(ofJobs?.[1]?.split(" ") ?? [])];
+const tested = [...rulesIn(/^ACL SETUSER locks on >TOKEN (.+)$/m), ...rulesIn(/^\| Cron jobs \| `(.+?)`/m)];
 /** Commands that only the gateway and this test use. */
 const OWN = ["+acl", "+command", "+info"];
 

@@ -10,7 +10,7 @@ import { measureMonthlyCosts } from "./measure-monthly-costs.ts";
 /** A long-polling wait can vary by one command, depending on timers. */
 const TOLERANCE = 0.1;
 
-test("the request and command counts in docs/guides/service/costs.md match npm run costs", async () => {
+test("the request and command counts in docs/concepts/costs.md match npm run costs", async () => {
   const documented = await readTable("Per 1,000 operations");
   const measured = await measureCosts();
   expect(documented).toHaveLength(measured.length);
@@ -22,7 +22,7 @@ test("the request and command counts in docs/guides/service/costs.md match npm r
   }
 }, 60_000);
 
-test("the monthly costs of an always-on service in docs/guides/service/costs.md match measurements within 4%", {
+test("the monthly costs of an always-on service in docs/concepts/costs.md match measurements within 4%", {
   tags: "nightly",
   timeout: 300_000,
 }, async () => {
@@ -41,7 +41,7 @@ test("the monthly costs of an always-on service in docs/guides/service/costs.md 
 
 /** Returns the rows of the table whose first column has this heading. */
 async function readTable(heading: string): Promise<Cost[]> {
-  const page = await readFile(new URL("../../docs/guides/service/costs.md", import.meta.url), "utf8");
+  const page = await readFile(new URL("../../docs/concepts/costs.md", import.meta.url), "utf8");
   const table = page.match(/(?:^\|.*\n)+/gm)?.find((text) => text.startsWith(`| ${heading}`)) ?? "";
   return table.split("\n").flatMap((line) => {
     const [, label, requests, billed] = line.split("|").map((cell) => cell.trim());

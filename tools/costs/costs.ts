@@ -7,8 +7,8 @@ import { measureMonthlyCosts } from "./measure-monthly-costs.ts";
 import type { MonthlyCost } from "./monthly-cost.ts";
 import { upstashPrice } from "./provider-prices.ts";
 
-// `npm run costs` prints the tables for docs/guides/service/costs.md. steady-state/prices.test.ts measures the one for
-// steady traffic.
+// `npm run costs` prints the service's tables for docs/concepts/costs.md. steady-state/prices.test.ts measures the one
+// for steady traffic.
 
 /** The database cost of 1,000 operations. */
 export interface Cost {
@@ -99,7 +99,7 @@ function connect(options: LockServiceOptions, token: string) {
 }
 
 interface Scenario {
-  /** The label in docs/guides/service/costs.md. */
+  /** The label in docs/concepts/costs.md. */
   readonly label: string;
   readonly options: Partial<LockServiceOptions>;
   /** The API key's permissions. Default: use the operator key. */

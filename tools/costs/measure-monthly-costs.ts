@@ -9,7 +9,7 @@ import { limitScansLikeUpstash } from "./upstash-scan-limit.ts";
 import { measureWatching } from "./watch-locks-cost.ts";
 
 interface Scenario {
-  /** The label in docs/guides/service/costs.md. */
+  /** The label in docs/concepts/costs.md. */
   readonly label: string;
   readonly otherKeys: number;
   readonly locks?: number;

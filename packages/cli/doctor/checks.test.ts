@@ -166,7 +166,7 @@ it("doctor reports an unexpected error in one check and still runs the other che
 });
 
 it("doctor checks every command in the documented ACL rule for locks", () => {
-  const docs = readFileSync(new URL("../../../docs/guides/stores.md", import.meta.url), "utf8");
+  const docs = readFileSync(new URL("../../../docs/reference/settings.md", import.meta.url), "utf8");
   const [, rules = ""] = /^ACL SETUSER locks on >TOKEN (.+)$/m.exec(docs) ?? [];
   const listed = [...rules.matchAll(/\+(\w+)/g)].map(([, name = ""]) => name.toUpperCase());
   // Other checks cover these commands.

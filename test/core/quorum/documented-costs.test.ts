@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, it } from "vitest";
 import { describeQuorum, type QuorumClient } from "./support/quorum-fixture.ts";
 
-const page = readFileSync(new URL("../../../docs/guides/quorum.md", import.meta.url), "utf8");
+const page = readFileSync(new URL("../../../docs/concepts/costs.md", import.meta.url), "utf8");
 
 /** Reads a row of the cost table: rounds, then requests and billed commands for acquire, extend, and release. */
 function documented(row: string): string[] {
@@ -14,7 +14,7 @@ function documented(row: string): string[] {
 }
 
 for (const count of [3, 5])
-  describeQuorum("the cost table in docs/guides/quorum.md", count, (f) => {
+  describeQuorum("the cost table in docs/concepts/costs.md", count, (f) => {
     it.each([
       ["with write-back", true],
       ["without write-back", false],

@@ -40,9 +40,7 @@ onEveryEngine("the lock service on a database with many unrelated keys", (fixtur
     "%s scans the documented number of keys per command if COUNT is limited as on Upstash",
     async (path) => {
       const [, figure = ""] =
-        /([\d,]+)\s+keys/.exec(
-          readPage("docs/guides/service/costs.md").split("## Data freshness")[1] ?? "",
-        ) ?? [];
+        /([\d,]+)\s+keys/.exec(readPage("docs/concepts/costs.md").split("## Data freshness")[1] ?? "") ?? [];
       const scene = await startAlertsFixture(fixture, withoutAlerts);
       using _scanLimit = limitScansLikeUpstash();
       await scene.addOtherKeys(20_000);

@@ -28,7 +28,7 @@ MIGHAgEAMBMGByqGSM49AgEGCCqGSM49AwEHBG0wawIBAQQgUN3ZFHRe0nyE40zW
 8CM6leZwSjlil/FQCcSocDX4R2qhRANCAATaLMlXwMPZR8IdJRoB7sI+kpK89FUC
 0uritrmc2Pqc+Z77CYzM1/Y3V8Y9ZHJImyIzQXxo/h4fzsQyFYa35Gdd
 -----END PRIVATE KEY-----`;
-/** The permissions listed in docs/guides/stores.md, plus those TCP clients need. */
+/** The permissions listed in docs/reference/settings.md, plus those TCP clients need. */
 const USER =
   "locks on >password resetkeys ~holdfast:* resetchannels &holdfast:* -@all +eval +evalsha +subscribe +publish +time +get +set +del +exists +pexpire +hdel +hget +hmget +hset +mget +restore +zadd +zcount +zrange +zrangebyscore +zrem +zremrangebyscore +zrevrange +zscore +scan +hello +info +ping";
 

@@ -1,6 +1,5 @@
-import { globSync } from "node:fs";
 import { beforeAll, expect, test } from "vitest";
-import { expectFigures, ROOT } from "../check-documented-figures.ts";
+import { expectFigures } from "../check-documented-figures.ts";
 import { FREE_COMMANDS } from "../provider-prices.ts";
 import { measureEditor } from "./measure-long-workloads.ts";
 import { measureServiceTraffic } from "./measure-service-traffic.ts";
@@ -26,37 +25,26 @@ test("the price table in docs/concepts/costs.md matches the measured steady-stat
   ]);
 });
 
-const CRON_GUIDES = ["docs/guides/cron.md", ...globSync("docs/guides/cron/*.md", { cwd: ROOT })];
-const WITH_THREE_SERVERS = /\b(cron|node|command-line)\.md$/;
-
-test.each(CRON_GUIDES)(
-  "%s states the shortest job interval that fits in the Upstash free tier",
-  async (page) => {
-    const runs = [prices.eachMinute.run, ...(WITH_THREE_SERVERS.test(page) ? [prices.threeServers] : [])];
-    await expectFigures(
-      page,
-      "costs.md#upstash-pricing-and-the-free-tier",
-      /\d+(?=[\s-]min)/g,
-      runs.map(minFreeIntervalMinutes),
-    );
-  },
-);
+test("docs/concepts/costs.md states the shortest job intervals that fit in the Upstash free tier", async () => {
+  const intervals = [prices.eachMinute.run, prices.threeServers].map(minFreeIntervalMinutes);
+  await expectFigures("docs/concepts/costs.md", "exhausts the free tier", /\d+(?=\smin)/g, intervals);
+});
 
 test("an editor's lease costs about 3,800 commands an hour, or 4,600 with useLock and alerts, as documented", async () => {
   const lease = await measureEditor(false);
   expect(lease.commands).toBeLessThan(3850);
   expect(prices.editor.commands, "with the watch and alerts").toBeLessThan(4650);
   const figures = [formatRounded(lease.commands), formatRounded(prices.editor.commands)];
-  await expectFigures("docs/guides/service/costs.md", "`useLock`", /\d+,\d{3}/g, figures);
+  await expectFigures("docs/concepts/costs.md", "`useLock`", /\d+,\d{3}/g, figures);
 }, 120_000);
 
 test("the service's documented costs under steady traffic match the measurements", async () => {
-  const page = "docs/guides/service/costs.md";
+  const page = "docs/concepts/costs.md";
   const brief = await measureServiceTraffic(240_000, 500);
   const long = await measureServiceTraffic(240_000, 20_000);
   const frequent = await measureServiceTraffic(1000, 500);
   const locksPerMonth = [brief, long].map(({ commands }) => formatRounded(FREE_COMMANDS / commands));
-  await expectFigures(page, "costs.md#upstash-pricing-and-the-free-tier", /\d+,\d{3}/g, locksPerMonth);
+  await expectFigures(page, "brief locks per month", /\d+,\d{3}/g, locksPerMonth);
   const commandsPerLock = [brief, long, frequent].map(({ commands }) => Math.round(commands));
   await expectFigures(page, "| Steady traffic", /\d+(?= \|$)/gm, commandsPerLock);
 }, 120_000);

@@ -93,6 +93,6 @@ function describeFailure({ database }: CheckContext, featureName: string, error:
     status: "not-allowed",
     severity: "warning",
     found: `${featureName} was not checked because the token or user lacks a permission`,
-    cure: `To use ${featureName}, grant the permissions listed in docs/guides/stores.md and docs/guides/cron.md.`,
+    cure: `To use ${featureName}, grant the permissions listed in docs/reference/settings.md.`,
   };
 }

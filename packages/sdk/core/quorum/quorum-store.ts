@@ -39,6 +39,20 @@ export interface QuorumStore extends Store {
  * take one each. No round waits for a node it doesn't need. New and restarted nodes start voting after `maxTtlMs`; see
  * {@link foundQuorum} before first use.
  *
+ * Each node votes for only one client until that client's lease ends. A client without a majority withdraws its votes
+ * and retries after a random delay. A call that doesn't wait tries up to five times if it gets some votes and sees no
+ * winner. Tokens differ if a node missed the last lease, two clients compete, or a new client's clock is more than 10
+ * seconds ahead of a node's. A node counts as restarted if its `<namespace>:member` key is missing or Redis's `run_id`
+ * changes.
+ *
+ * A lease continues as long as a majority still stores it. The next renewal copies it, without its `lockDelayMs`, back
+ * to a node that lost its data, but not to one where the lease expired. The lease therefore survives even if every node
+ * loses its data in turn, provided it's renewed between losses.
+ *
+ * A lease that loses its majority can still have votes, which may block the lock until they expire, plus any
+ * `lockDelayMs`. Its holder frees them when an extension reports the loss, so await `locks.close()` before exiting. If
+ * you use plain HTTP, `attemptId`, `adopt`, or `handOver`, release the lost lease once nobody is using it.
+ *
  * @throws HoldfastError `invalid-argument` for invalid stores or options.
  * @example
  * ```ts

@@ -5,7 +5,39 @@ import type { ServerTraits } from "./server-capabilities.ts";
 import { serverError } from "./server-error.ts";
 import type { RunOptions, Subscribe } from "./store.ts";
 
-/** Specifies how many servers must acknowledge a write before it's considered successful. */
+/**
+ * Specifies how many servers must acknowledge a write before it's considered successful.
+ *
+ * The store sends Redis's `WAIT` command in the same request as the write. Releases don't wait, because losing one
+ * can't cause a second holder. Over REST, a process's first acquisition might need an extra request.
+ *
+ * `WAIT` only covers writes on its own connection, so support depends on the client:
+ *
+ * - `restStore`, `upstashStore`, ioredis's `Redis` (including through Sentinel), and node-redis's `createClient` and
+ *   `createClientPool` are supported. Pass the same client object to every store, because per-request views of it, such
+ *   as `withAbortSignal`, can't share `WAIT`s.
+ * - ioredis's `Cluster`, and node-redis's `createCluster` and `createSentinel`, are rejected with `invalid-argument`.
+ * - On Upstash, `WAIT` covers all earlier writes, and your plan determines the number of replicas.
+ * - A REST proxy such as serverless-redis-http might use a different connection for each command. The store detects
+ *   this with `CLIENT ID`, and the first request fails with `refused`. Set `SRH_MAX_CONNECTIONS=1` on the proxy, or
+ *   omit `acks`.
+ *
+ * If the server rejects the wait command, as it does for `fsync` without `appendonly yes`, the call fails with
+ * `refused` or `unauthorized`, and Holdfast releases the lock.
+ *
+ * While too few replicas respond in time:
+ *
+ * - An acquisition rejects with `unavailable`, and Holdfast releases the lock. If a failover keeps the acquisition but
+ *   loses the release, the lock stays held until the lease expires.
+ * - `extend` rejects, and automatic renewal keeps retrying. Guarded writes, latch countdowns, and the start or end of a
+ *   job also reject. You can retry them.
+ * - With either `onTooFew` setting, `onEvent` receives an `under-replicated` event, except from guarded writes and
+ *   jobs.
+ * - An acquisition or extension takes up to `timeoutMs` longer, even one that finds the lock held. Concurrent calls on
+ *   one TCP connection also wait for earlier `WAIT`s, which can double that delay, or more if any have short TTLs.
+ * - Handle failures even with `onTooFew: "warn"`. Under load, calls with short TTLs often fail. A burst of calls can
+ *   also fail as the outage begins.
+ */
 export interface AcksOptions {
   /** Number of replicas that must acknowledge the write. Range: 1 to 100, or 0 to 100 with `fsync`. */
   readonly replicas: number;

@@ -49,6 +49,9 @@ export interface RestStoreOptions extends StoreTiming {
  * Creates a store that uses the Upstash REST protocol over `fetch`. You can create it without credentials, such as
  * during a build; the first call then reports what's missing.
  *
+ * The store keeps at most 32 requests open, or 6 in a Worker, and batches additional calls into shared requests.
+ * Waiters are notified over event streams. Once 500 streams are open, additional waiters poll.
+ *
  * @example
  * ```ts
  * const store = restStore({ url: env.LOCKS_URL, token: env.LOCKS_TOKEN });

@@ -19,7 +19,8 @@ import {
  * Worker's configuration with SQLite storage. Only Cloudflare's runtime calls its methods.
  *
  * Each object holds one namespace. It responds only after changes are stored, so leases survive restarts and
- * deployments. It hibernates after ten seconds without a request and deletes expired data within a day.
+ * deployments. It hibernates after ten seconds without a request, but a caller waiting for a lock keeps it awake by
+ * polling every five seconds. It deletes expired data within a day, reading each row at most four times a day to do so.
  *
  * The class doesn't import `cloudflare:workers`, so tests in Node can still import your Worker.
  *

@@ -46,7 +46,8 @@ export type UpstashStoreOptions = StoreTiming;
  * replaces its latest sync token.
  *
  * The client's errors omit the HTTP status. After an unrecognized error from a proxy, the store sends a `PING` directly
- * to the client's URL to find out whether the server is down.
+ * to the client's URL to find out whether the server is down. That request and the event stream bypass the client's
+ * middleware.
  *
  * The client's `signal` doesn't abort lock requests, because releases must reach the server.
  *

@@ -5,7 +5,6 @@ import type { ExcludedSamples, Recipes } from "./recipe-spec.ts";
 import {
   asScript,
   insertWorkBefore,
-  insertWorkInto,
   job,
   keepClientOpen,
   noNamespace,
@@ -30,8 +29,7 @@ export const recipes: Recipes = {
   "durable-object-worker > cloudflareCron": job(fireCronTrigger, insertWorkBefore('console.log("sending'), noNamespace),
   "durable-object-worker > handleEvent": once(callWorker, insertWorkBefore('console.log("handling'), noNamespace),
   "durable-object-get-locks": serialized((app) => app.getLocks().request("42", work), noNamespace),
-  "durable-object-once-in-both": once((app, { id }) => app.onceInBoth(app.newOnce, app.oldOnce, id, work), twoNamespaces, threeDayDedupe, noNamespace),
-  "region": serialized((app) => app.sell("lamp"), insertWorkInto("(stock) =>"), writesLast),
+  "examples/recipes/src/durable-object/once-in-both.ts": once((app, { id }) => app.onceInBoth(app.newOnce, app.oldOnce, id, work), twoNamespaces, threeDayDedupe, noNamespace),
   "stores-rest-store": serialized(asScript, workInCallback, useTestDatabase),
   "stores-upstash-store": serialized(asScript, workInCallback),
   "stores-ioredis-store": serialized(asScript, workInCallback, keepClientOpen),
@@ -44,7 +42,6 @@ export const excluded: ExcludedSamples = {
     "on-call-inspect-key",
     "on-call-on-event",
   ],
-  "It is for the reader's tests.": ["durable-object-vitest"],
   "It sets something up, and has no work of its own.": [
     "durable-object-binding",
     "durable-object-second-worker",
@@ -54,5 +51,5 @@ export const excluded: ExcludedSamples = {
     "replication-acks",
     "service-quorum-nodes",
   ],
-  "It needs a Durable Object, and is tested in workerd.": ["durable-object-admin-secret"],
+  "It needs a Durable Object, and is tested in workerd.": ["examples/recipes/src/durable-object/admin.ts"],
 };
