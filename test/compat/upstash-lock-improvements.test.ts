@@ -1,4 +1,4 @@
-/** Tests the improvements over @upstash/lock 0.2.1 listed in docs/guides/migrating/upstash-lock.md. */
+/** Tests the improvements over @upstash/lock 0.2.1 described in docs/guides/migrating/README.md and in `Lock`'s JSDoc. */
 
 import { Redis } from "@upstash/redis";
 import { expect, it, vi } from "vitest";
