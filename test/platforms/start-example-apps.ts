@@ -29,7 +29,7 @@ const FILES: Record<string, [file: string, type: string]> = {
   "/editor.js": ["editor.js", "text/javascript"],
 };
 
-/** Serves a page that uses locks. See `docs/start/platforms/browser-tab.md` for how it signs tokens. */
+/** Serves a page that uses locks. See `docs/guides/service/client.md` for how it signs tokens. */
 export function startSite({ folder, serviceUrl, secret }: SiteOptions): Promise<RunningServer> {
   return serve(async (request, response) => {
     const { pathname } = new URL(request.url ?? "/", "http://site");

@@ -19,7 +19,7 @@ const FILES = {
   "app/cron/reminders/route.ts": sample("cron-vercel-route"),
   "app/cron/after/route.ts": `${sample("cron-vercel-after")}async function sendReminders() {}`,
   "app/cron/tasks/route.ts": sample("cron-vercel-find-task"),
-  "app/cron/poll/route.ts": sample("cron-vercel-is-first"),
+  "app/cron/poll/route.ts": sample("examples/recipes/src/polling/vercel.ts"),
   "app/cron/tested/route.ts": sample("testing-cron-with-vercel-cron"),
   "app/cron/tested/mail.ts": sample("testing-cron-route"),
   "app/cron/tested/store.ts": sample("testing-rest-store"),

@@ -22,7 +22,7 @@ import { createClient } from "npm:@supabase/supabase-js@2.119.2";
 const url = Deno.env.get("SUPABASE_URL") ?? "";
 export const supabase = createClient(url, "key");
 export const corsHeaders = { "Access-Control-Allow-Origin": "*" };
-export const verifiedEvent = (request: Request): Promise<{ id: string } | null> => request.json();
+export const verifiedEvent = (request: Request): Promise<{ account: string; id: string } | null> => request.json();
 export const sendDigest = (_request: Request) => fetch(url, { method: "POST", body: "digest" });
 `;
 
@@ -77,11 +77,19 @@ it("the Supabase pay function acquires a lock, and returns 409 with a CORS heade
 
 it("the Supabase webhook reprocesses an event after a failed query, and writes it only once", async () => {
   await using webhook = await start("webhook");
-  const deliver = () => fetch(webhook.url, { method: "POST", body: '{"id":"event-1"}' });
+  const deliver = () => fetch(webhook.url, { method: "POST", body: '{"account":"shop","id":"event-1"}' });
   backend.failures = 1;
   expect((await deliver()).status).toBe(500);
   expect(await sendConcurrently(deliver)).toEqual([200, 200, 200, 200]);
   expect(backend.written).toEqual(['{"event":"event-1"}']);
+});
+
+it("the Supabase webhook handles both events if two accounts use the same event ID", async () => {
+  await using webhook = await start("webhook");
+  const deliver = async (account?: string) =>
+    (await fetch(webhook.url, { method: "POST", body: JSON.stringify({ account, id: "event-1" }) })).status;
+  expect([await deliver("ann"), await deliver("bob"), await deliver()]).toEqual([200, 200, 400]);
+  expect(backend.written).toHaveLength(2);
 });
 
 it("the Supabase cron job requires the secret, runs again after a 500, and succeeds only once", async () => {

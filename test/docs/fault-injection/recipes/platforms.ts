@@ -10,6 +10,7 @@ import {
   invokeLambda,
   post,
   postForm,
+  postShipment,
   submitToFormAction,
 } from "../simulated-callers.ts";
 import type { ExcludedSamples, Recipes } from "./recipe-spec.ts";
@@ -31,6 +32,7 @@ import {
   threeDayDedupe,
   workInAsyncBlock,
   workInLeaseCallback,
+  writesLast,
 } from "./recipe-spec.ts";
 
 const nestBootstrap = (module: string) => ({
@@ -54,6 +56,7 @@ export const recipes: Recipes = {
   "examples/node-servers/src/fastify.ts": once(callNodeServer(), edit('level: "error"', 'level: "error", stream: { write: console.error }')),
   "examples/node-servers/src/nest.ts": once(callNodeServer(), edit('["error", "warn"]', "console"), edit("app.enableShutdownHooks();", "")),
   "examples/node-servers/src/nest-orders.ts": once(callNodeServer("/orders"), nestBootstrap("OrdersModule"), insertWorkBefore("return { order"), signInAsAnn("request.headers.authorization"), neverRetries),
+  "examples/node-servers/src/shipments.ts": once(postShipment, signInAsAnn("request.headers.authorization"), neverRetries, writesLast),
   "start-install": serialized(asScript, workInAsyncBlock),
   "aws-lambda-create-locks": serialized(invokeLambda, workInLeaseCallback),
   "aws-lambda-answer-once": once((app, { id }) => app.answerOnce("payments", id, workWithStatusCode), threeDayDedupe),
@@ -61,6 +64,8 @@ export const recipes: Recipes = {
   "cloudflare-worker": serialized(callWorker, workInLeaseCallback),
   "deno-deploy": serialized(callWorker, workInLeaseCallback),
   "express": serialized(({ app }, caller) => caller.send(app, "/pay"), workInLeaseCallback),
+  "idempotency-express": once(({ app }, caller) => caller.send(app, "/orders"), insertWorkBefore("response.status(201)"), neverRetries),
+  "idempotency-fastify": once(callNodeServer("/orders"), { start: 'await app.listen({ host: "127.0.0.1" });' }, insertWorkBefore("return reply.code(201)"), neverRetries),
   "nestjs": serialized(callNodeServer("/pay"), nestBootstrap("PaymentsModule"), workInLeaseCallback),
   "netlify-create-locks": serialized((app) => app.default(), workInLeaseCallback),
   "netlify-send-digest": job((app) => app.default()),
@@ -68,12 +73,11 @@ export const recipes: Recipes = {
   "next": serialized(post, workInLeaseCallback),
   "nuxt": serialized(callWithEvent("default"), workInLeaseCallback),
   "supabase-create-locks": serialized(callRegisteredHandler, workInLeaseCallback),
-  "supabase-create-once": once(callRegisteredHandler),
+  "supabase-create-once": once(callRegisteredHandler, edit("await verifiedEvent(request)", '{ account: "shop", ...(await verifiedEvent(request)) }')),
   "supabase-create-cron": job(callRegisteredHandler),
   "sveltekit-form-action": once((app, caller) => submitToFormAction(app, caller.form()), workInAsyncBlock, requiresId),
   "sveltekit-post": serialized(post, workInLeaseCallback),
   "migrating": serialized(asScript, insertWorkBefore("console.log")),
-  "migrating-own-lock-syncing": serialized(asScript, workInAsyncBlock),
   "migrating-own-lock-welcome": once((app, { id }) => app.welcome(id), insertWorkBefore("sentTo.push")),
   "migrating-redis-semaphore": serialized(({ locks }) => locks.request("42", work), keepClientOpen),
   "migrating-redlock": serialized(asScript, insertWorkBefore("console.log"), noNamespace),
@@ -85,6 +89,7 @@ export const excluded: ExcludedSamples = {
     "start-race-condition",
     "start-locks-request",
   ],
-  "It sets something up, and has no work of its own.": ["sveltekit-define-env-vars"],
+  "It sets something up, and has no work of its own.": ["sveltekit-define-env-vars", "locks-track-requests"],
+  "It only closes clients, and shutdown-recipe.test.ts tests it.": ["shutdown-close-clients"],
   "It needs a Nest app, so nest-idempotency.test.ts tests it.": ["nestjs-validation-pipe"],
 };
