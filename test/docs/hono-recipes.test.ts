@@ -1,6 +1,6 @@
 import type { Hono } from "hono";
 import { HTTPException } from "hono/http-exception";
-import { beforeEach, expect, it, vi } from "vitest";
+import { expect, it, vi } from "vitest";
 import { MINUTE_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { sleep } from "./fault-injection/mock-external-service.ts";
@@ -8,13 +8,10 @@ import { loadSample, useNewNamespace } from "./recipe-helpers.ts";
 
 /** Replaces the placeholder authentication with one that gives each tenant its own host name. */
 const tenantFromHost = { "await next();": 'c.set("tenantId", new URL(c.req.url).hostname); await next();' };
-const routes = {
-  "/payments": await loadSample("service-hono-once-per-key", tenantFromHost),
-  "/orders": await loadSample("service-hono-timeout", tenantFromHost),
-};
+const startOrders = await loadSample("service-hono-timeout", tenantFromHost);
 const startSlowOrders = await loadSample("service-hono-timeout", {
   "return c.json": "await work(); return c.json",
-  'orders:${c.get("userId")}`': "$&, lockOptions",
+  'orders:${c.get("tenantId")}:${c.get("userId")}`': "$&, lockOptions",
   "timeoutMs: 10_000": "$&, lockAtMostForMs: lockOptions.maxHoldMs",
 });
 
@@ -27,21 +24,15 @@ const post = (app: Hono, url: string, key = "order-42", order: object = { item: 
 
 onEveryEngine("the Hono guide's samples", (f) => {
   useNewNamespace(f);
-  beforeEach(() => {
-    vi.spyOn(console, "log").mockImplementation(() => {});
-  });
 
-  it.each(Object.entries(routes))(
-    "%s runs once per tenant if a user sends two tenants the same key",
-    async (path, start) => {
-      const { app } = await start({ modules: {}, globals: {} });
-      const send = async (tenant: string) => {
-        const { status, headers } = await post(app, `https://${tenant}.test${path}`);
-        return headers.has("idempotent-replayed") ? "replayed" : status;
-      };
-      expect([await send("acme"), await send("globex"), await send("acme")]).toEqual([201, 201, "replayed"]);
-    },
-  );
+  it("/orders runs once per tenant if a user sends two tenants the same key", async () => {
+    const { app } = await startOrders({ modules: {}, globals: {} });
+    const send = async (tenant: string) => {
+      const { status, headers } = await post(app, `https://${tenant}.test/orders`);
+      return headers.has("idempotent-replayed") ? "replayed" : status;
+    };
+    expect([await send("acme"), await send("globex"), await send("acme")]).toEqual([201, 201, "replayed"]);
+  });
 
   it.each([
     ["keeps", 4.9, {}, 1],
@@ -72,7 +63,7 @@ onEveryEngine("the Hono guide's samples", (f) => {
   });
 
   it("/orders accepts a corrected request with the same key after the validator's 400", async () => {
-    const { app } = await routes["/orders"]({ modules: {}, globals: {} });
+    const { app } = await startOrders({ modules: {}, globals: {} });
     expect((await post(app, "/orders", "order-42", {})).status).toBe(400);
     expect(await (await post(app, "/orders")).json()).toEqual({ ordered: "book" });
   });

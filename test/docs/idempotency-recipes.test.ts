@@ -7,7 +7,7 @@ import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { sourcesAt } from "./fault-injection/code-samples.ts";
 import { writePageModules } from "./write-snippet-modules.ts";
 
-// Runs the idempotency guide's routes verbatim under virtual time.
+// Runs the manual's idempotent routes verbatim under virtual time.
 
 const headersForAnn = () => ({
   authorization: "Bearer ann",
@@ -15,7 +15,7 @@ const headersForAnn = () => ({
   "idempotency-key": crypto.randomUUID(),
 });
 
-const { path, write } = writePageModules(["docs/guides/idempotency.md"]);
+const { path, write } = writePageModules(["docs/start/platforms/express.md"]);
 
 /** Sends an order and returns the response's status. */
 type Post = (headers: Record<string, string>, body: string | undefined) => Promise<number>;

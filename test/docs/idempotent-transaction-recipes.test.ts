@@ -1,6 +1,7 @@
 import { DatabaseSync } from "node:sqlite";
 import type { Context, Hono, MiddlewareHandler } from "hono";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { createOrderRoute } from "../../examples/recipes/src/idempotency/sqlite-orders.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { loadRecipe } from "./fault-injection/load-recipe.ts";
 
@@ -8,14 +9,16 @@ import { loadRecipe } from "./fault-injection/load-recipe.ts";
 
 const load = (id: string, edits: Record<string, string> = {}) =>
   loadRecipe(id, { runs: "once", call: undefined, edits });
-const startFetchRoute = await load("idempotency-transaction");
 const startBank = await load("sql-transactions", { "length: 20": "length: 0" });
 const startHonoApp = await load("service-hono-timeout", {
   "lockRoute(": "transaction, lockRoute(",
   "return c.json": "await insertOrder(); return c.json",
 });
 
-const withUser = { modules: {}, globals: { userIdOf: () => "ann" } };
+function startFetchRoute() {
+  const db = new DatabaseSync(":memory:");
+  return { db, POST: createOrderRoute(db, async () => "ann") };
+}
 const newHeaders = () => ({ "content-type": "application/json", "idempotency-key": crypto.randomUUID() });
 
 const GUIDE_TIMEOUT_MS = 10_000;
@@ -79,8 +82,8 @@ onEveryEngine("transactions in the idempotency samples", (fixture) => {
   });
 
   describe("the fetch handler", () => {
-    async function startShop() {
-      const { POST, db } = await startFetchRoute(withUser);
+    function startShop() {
+      const { POST, db } = startFetchRoute();
       const request = { method: "POST", headers: newHeaders(), body: "book".repeat(5000) };
       /** Returns the response's status or the error's message. */
       const send = (): Promise<number | string> =>
@@ -88,16 +91,16 @@ onEveryEngine("transactions in the idempotency samples", (fixture) => {
           ({ status }: Response) => status,
           ({ message }: Error) => message,
         );
-      return { db: db as DatabaseSync, send };
+      return { db, send };
     }
 
     it("saves one order if the request is repeated", async () => {
-      const { db, send } = await startShop();
+      const { db, send } = startShop();
       expect([await send(), await send(), countOrders(db)]).toEqual([201, 201, 1]);
     });
 
     it("saves the order on a retry if the first commit fails", async () => {
-      const { db, send } = await startShop();
+      const { db, send } = startShop();
       makeCommitsFail(db, "key TEXT UNIQUE,");
       expect([await send(), countOrders(db)]).toEqual(["FOREIGN KEY constraint failed", 0]);
       db.exec("PRAGMA foreign_keys = OFF");
@@ -105,7 +108,7 @@ onEveryEngine("transactions in the idempotency samples", (fixture) => {
     });
 
     it("confirms the saved item if a released key comes back with another one", async () => {
-      const { POST } = await startFetchRoute(withUser);
+      const { POST } = startFetchRoute();
       const init = { method: "POST", headers: newHeaders() };
       const order = (body: string) => POST(new Request("https://shop.test/orders", { ...init, body }));
       vi.spyOn(Response, "json").mockImplementationOnce(() => {
@@ -116,7 +119,7 @@ onEveryEngine("transactions in the idempotency samples", (fixture) => {
     });
 
     it("throws SQLite's own error and allows a retry if the database is full", async () => {
-      const { db, send } = await startShop();
+      const { db, send } = startShop();
       db.exec("PRAGMA max_page_count = 1");
       expect([await send(), countOrders(db)]).toEqual(["database or disk is full", 0]);
       db.exec("PRAGMA max_page_count = 100");
@@ -124,7 +127,7 @@ onEveryEngine("transactions in the idempotency samples", (fixture) => {
     });
 
     it("saves one order if the handler reruns because its response was never stored", async () => {
-      const { db, send } = await startShop();
+      const { db, send } = startShop();
       const startOutage = vi.fn(() => {
         fixture.gateway.faults.inject({ action: "drop-request", times: Number.POSITIVE_INFINITY });
         return null;

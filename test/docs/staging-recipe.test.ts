@@ -1,17 +1,18 @@
 import { expect, it, vi } from "vitest";
+import { branchNamespace } from "../../examples/recipes/src/namespaces/vercel-branch.ts";
+import { createLocks } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { compileSample, useNewNamespace } from "./recipe-helpers.ts";
+import { useNewNamespace } from "./recipe-helpers.ts";
 
-const startApp = await compileSample("staging-vercel-env");
 const LONG_BRANCH = "dependabot/npm_and_yarn/apps/web/typescript-eslint/".repeat(4);
 
-onEveryEngine("the staging guide's namespace for each branch", (f) => {
+onEveryEngine("the example of a namespace for each branch", (f) => {
   useNewNamespace(f);
 
   async function acquireOn(branch: string, environment = "preview"): Promise<boolean> {
     vi.stubEnv("VERCEL_ENV", environment);
     vi.stubEnv("VERCEL_GIT_COMMIT_REF", branch);
-    return Boolean(await (await startApp()).locks.tryAcquire("seed"));
+    return Boolean(await createLocks({ namespace: branchNamespace() }).tryAcquire("seed"));
   }
 
   it.each([

@@ -42,8 +42,9 @@ const RETRY_SPREAD = { tries: 8, overMs: 4500 };
  * extend the window. The key isn't released before then, so failed work isn't retried. Use `once` or a job if you need
  * retries.
  *
- * Sends one request. If the reply is lost, the request is retried and the first call still gets `true`. The key is
- * independent of any lock or `once` key with the same name.
+ * Sends one request. If the reply is lost, the request is retried and the first call still gets `true`. A retry
+ * that arrives after `forMs` is treated as a new call. The key is independent of any lock or `once` key with the same
+ * name.
  *
  * @param key - 1 to 400 UTF-16 code units. A key built from a missing value, such as `order:undefined`, is rejected.
  * @throws HoldfastError `invalid-argument` before any request is sent, including if the store is a quorum, or on a

@@ -29,7 +29,7 @@ const runsByRequest = /* @__PURE__ */ new WeakMap<object, IdempotentRun>();
  * `scopedKey`, a `signal` that aborts if the lease is lost, and a `fence` for guarded writes.
  *
  * @param request - The request or event that the handler received.
- * @returns `undefined` if the request has no key.
+ * @returns `undefined` if the request has no key, or is a copy of the one that the handler received.
  */
 export function idempotentRun(request: object): IdempotentRun | undefined {
   return runsByRequest.get(request);
