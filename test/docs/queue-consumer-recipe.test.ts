@@ -1,18 +1,21 @@
-import { expect, it, vi } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { DAY_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine } from "../support/fixture.ts";
+import { read } from "./fault-injection/code-samples.ts";
 import { sleep } from "./fault-injection/mock-external-service.ts";
+import { blocksOf } from "./markdown-code-blocks.ts";
 import { compileSample, useNewNamespace } from "./recipe-helpers.ts";
 
+const PAGE = "docs/guides/webhook.md";
 const startConsumer = await compileSample("queue-consumer");
 
 onEveryEngine("the queue consumer sample", (f) => {
   useNewNamespace(f);
 
   /** Delivers one event to a new process, and returns whether it did the work. */
-  async function deliver(queue: string): Promise<boolean> {
+  async function deliver(queue: string, account = "acme"): Promise<boolean> {
     const send = vi.fn(async () => new Response());
-    const message = { body: { id: "order-42", url: "https://work.test" }, ack: vi.fn() };
+    const message = { body: { account, id: "order-42", url: "https://work.test" }, ack: vi.fn() };
     await (await startConsumer({ fetch: send })).default.queue({ queue, messages: [message] });
     expect(message.ack).toHaveBeenCalledOnce();
     return send.mock.calls.length > 0;
@@ -21,6 +24,29 @@ onEveryEngine("the queue consumer sample", (f) => {
   it("handles an event once per queue if it's sent to two queues", async () => {
     expect([await deliver("mail"), await deliver("invoices")]).toEqual([true, true]);
     expect([await deliver("mail"), await deliver("invoices")]).toEqual([false, false]);
+  });
+
+  it("handles both messages if two accounts use the same ID", async () => {
+    expect([await deliver("mail", "acme"), await deliver("mail", "globex")]).toEqual([true, true]);
+  });
+
+  it("returns a message to the queue if it has no account", async () => {
+    const message = { body: { account: "", id: "1", url: "https://work.test" }, retry: vi.fn() };
+    const send = vi.fn(async () => new Response());
+    await (await startConsumer({ fetch: send })).default.queue({ queue: "mail", messages: [message] });
+    expect([send.mock.calls.length, message.retry.mock.calls.length]).toEqual([0, 1]);
+  });
+
+  it("retries for over 30 minutes during an outage and has a dead letter queue", async () => {
+    const config = blocksOf("app", PAGE, read(PAGE)).find(({ note }) => note.endsWith("queues.jsonc"));
+    const [settings] = JSON.parse(`{${config?.code}}`).queues.consumers;
+    const message = { body: { account: "acme", id: "1", url: "https://work.test" }, retry: vi.fn() };
+    f.gateway.faults.inject({ action: "drop-request", times: Number.POSITIVE_INFINITY });
+    onTestFinished(() => f.gateway.faults.clear());
+    await (await startConsumer()).default.queue({ queue: "mail", messages: [message] });
+    expect(console.error).toHaveBeenCalledWith(expect.objectContaining({ code: "unavailable" }));
+    expect(settings.max_retries * message.retry.mock.lastCall?.[0].delaySeconds).toBeGreaterThan(30 * 60);
+    expect(settings).toHaveProperty("dead_letter_queue");
   });
 
   it("skips a copy that's sent back from the dead letter queue within 14 days", async () => {

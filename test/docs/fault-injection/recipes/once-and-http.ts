@@ -1,15 +1,16 @@
+import { createLocks } from "../../../../packages/sdk/core/index.ts";
+import { createOnce } from "../../../../packages/sdk/once/index.ts";
+import type { RecipeExports } from "../load-recipe.ts";
 import { callProvider, work } from "../mock-external-service.ts";
 import {
+  type Call,
   callAckFirstWebhook,
   callHonoApp,
-  callNodeServer,
   callServerAction,
-  callWithEvent,
   callWorker,
   deliverQueueBatch,
   post,
   postForm,
-  requestViaService,
 } from "../simulated-callers.ts";
 import type { ExcludedSamples, Recipes } from "./recipe-spec.ts";
 import {
@@ -31,15 +32,34 @@ import {
   writesLast,
 } from "./recipe-spec.ts";
 
-const singleToken = { ...singleId, duplicateAfterMs: 58 * 60_000 };
-const expressSetup = edit(
-  "app.post(",
-  `import express from "express";
-  import { createOnce } from "holdfast/once";
-  const checkSignature = express.json();
-  const handleOnce = ({ id }) => createOnce()(id, work);
-  export const app = express().post(`,
-);
+const tokenLifetime = { duplicateAfterMs: 58 * 60_000 };
+const ACCOUNT = "acme";
+const EXAMPLES = "examples/recipes/src";
+/** Adds the account that the event is for. */
+const withAccount =
+  (call: Call): Call =>
+  (app, caller) =>
+    call(app, Object.create(caller, { event: { value: { ...caller.event, account: ACCOUNT } } }));
+const botOf = (app: RecipeExports) => app.createBot(createOnce(), createLocks(), callProvider);
+const callAckFirstBot: Call = (app, caller) => {
+  const answerFirst = (event: object, _reply: unknown, waitUntil: unknown) =>
+    botOf(app).answerFirst(event, waitUntil);
+  return callAckFirstWebhook({ answerFirst }, caller);
+};
+const purchaseSetup = {
+  edits: {
+    "await verifiedEvent(request)": `await request.json().then((event) => ({ ...event, type: "checkout.paid", account: "${ACCOUNT}", payment: event.id }))`,
+    "() => addCredits(event)": "work",
+  },
+};
+const sqliteSetup = {
+  start: `import { DatabaseSync as Database } from "node:sqlite";
+  export const POST = createOrderRoute(new Database(":memory:"), userIdOf);`,
+};
+const rotationSetup = {
+  start: "export const tokens = createTokens({ env: process.env });",
+  data: { "crm:holdfast:refresh-token:ann": "first", "crm:staging:refresh-token:ann": "first" },
+};
 /** A token refresh request that ignores the response status. */
 const refresh = async () => (await callProvider()).json();
 
@@ -49,42 +69,26 @@ export const recipes: Recipes = {
   "double-click-create-once": once(callServerAction, insertWorkInto("async () =>"), requiresId),
   "first-warn-of-full-disk": once((app, { id }) => app.warnOfFullDisk(id), insertWorkBefore("emails++"), neverRetries, skipsDuplicates, shortDedupe),
   "idempotency-ordering": once(post, insertWorkBefore('console.log("ordering"'), signInAsAnn('request.headers.get("authorization")'), neverRetries),
-  "idempotency-transaction": once(post, insertWorkBefore('db.exec("BEGIN")')),
+  [`${EXAMPLES}/idempotency/sqlite-orders.ts`]: once(post, sqliteSetup, insertWorkBefore('db.exec("BEGIN")')),
   "idempotency-tenant-scope": once(post, edit("authenticate(request)", '{ tenantId: "acme", userId: "ann" }'), neverRetries),
   "idempotency-execution-context": once(callWorker, neverRetries),
-  "idempotency-locals": once(callWithEvent("POST"), neverRetries),
-  "idempotency-express": once(({ app }, caller) => caller.send(app, "/orders"), insertWorkBefore("response.status(201)"), neverRetries),
-  "idempotency-fastify": once(callNodeServer("/orders"), { start: 'await app.listen({ host: "127.0.0.1" });' }, insertWorkBefore("return reply.code(201)"), neverRetries),
   "idempotency-scoped-key": once(post),
   "once-charge-order": once((app, { id }) => app.chargeOrder(id), workInAsyncBlock),
-  "queue-consumer": once(deliverQueueBatch, requiresId),
-  "staging-vercel-env": serialized(({ locks }) => locks.request("42", work)),
-  "token-refresh-call-api": once((app) => app.accessToken(refresh), singleToken),
-  "token-refresh-refresh-session": once((app, { id }) => app.refreshSession(id, work), requiresId, shortDedupe),
-  "token-refresh-rotation": once((app) => app.accessToken("ann", refresh), writesLast, singleToken),
-  "webhook-is-signed": once(post, threeDayDedupe, requiresId, serializesEvents),
-  "webhook-hash-fields": once((app, { id }) => app.handleScanOnce({ parcel: id, status: "delivered", scannedAt: "09:00" }, work), threeDayDedupe, requiresId),
-  "webhook-check-signature": once(({ app }, caller) => caller.send(app, "/webhook"), expressSetup),
-  "webhook-answer-once": once((app, { id }) => app.answerOnce("orders", id, callProvider), threeDayDedupe, requiresId),
-  "webhook-acknowledge-first > replyOnce": once((app, { event }) => app.replyOnce(event, callProvider), requiresId, serializesEvents),
-  "webhook-acknowledge-first > answerFirst": once(callAckFirstWebhook, serializesEvents),
-  "service-hono-once-per-key": once(callHonoApp("/payments"), edit("(c) => c.json", "async (c) => (await work()) ?? c.json"), neverRetries, timesOut),
+  "queue-consumer": once(withAccount(deliverQueueBatch), requiresId),
+  "token-refresh-call-api": once((app, { id }) => app.accessToken(createOnce(), id, refresh), tokenLifetime),
+  [`${EXAMPLES}/tokens/cookie-session.ts`]: once((app, { id }) => app.refreshSession(createOnce(), id, work), requiresId, shortDedupe),
+  [`${EXAMPLES}/tokens/rotation.ts`]: once(({ tokens }) => tokens.accessToken("ann", refresh), writesLast, rotationSetup, tokenLifetime, singleId),
+  "webhook-is-signed": once((app, caller) => app.receive(caller.request(), createOnce(), createLocks()), purchaseSetup, threeDayDedupe, requiresId, serializesEvents),
+  [`${EXAMPLES}/webhooks/answer-once.ts`]: once(withAccount((app, { event }) => app.answerOnce(createOnce(), "orders", event, callProvider)), threeDayDedupe, requiresId),
+  [`${EXAMPLES}/webhooks/acknowledge-first.ts > replyOnce`]: once(withAccount((app, { event }) => botOf(app).replyOnce(event)), requiresId, serializesEvents),
+  [`${EXAMPLES}/webhooks/acknowledge-first.ts > answerFirst`]: once(withAccount(callAckFirstBot), serializesEvents),
   "service-hono-timeout": once(callHonoApp("/orders"), insertWorkBefore("return c.json"), neverRetries, timesOut),
   "service-hono-lock-route": serialized(callHonoApp("/invoices/42/pay"), edit("(c) => c.json", "async (c) => (await work()) ?? c.json"), timesOut),
-  "service-hono-lock-service": serialized(requestViaService("default")),
 };
 
 export const excluded: ExcludedSamples = {
-  "It sets something up, and has no work of its own.": [
-    "double-click-page",
-    "double-click-error-page",
-    "service-hono-dashboard",
-  ],
+  "It sets something up, and has no work of its own.": ["double-click-page", "double-click-error-page"],
   "It is for a page, whose failures need a browser: see test/client/browser.": [
     "double-click-add-event-listener",
-  ],
-  "It answers a failure with 200 on purpose, so webhook-recipe.test.ts tests it.": [
-    "webhook-answer-quietly",
-    "webhook-create-inbox",
   ],
 };
