@@ -15,6 +15,9 @@ export interface CronRunOptions extends CommonOptions {
    * Identifies the run by its scheduled time (a Date or equivalent ISO string) or the platform's execution ID (1 to 128
    * UTF-16 code units, without control characters). Default: derived from `schedule` and `timeZone`. For a job on a plain
    * interval, omit all three and pass `lockAtLeastForMs`.
+   *
+   * A timestamp must have a time zone, and can't be more than `skewMs` in the future. A plain date such as `2026-11-21`
+   * is an ID. The occurrence isn't checked against `schedule` unless you pass `force`.
    */
   readonly occurrence?: Date | string;
   /** A cron expression in the given `dialect`. Determines the default `occurrence` and appears in the status. */
@@ -54,6 +57,9 @@ export interface CronRunOptions extends CommonOptions {
    * occurrence must be recorded, or be one of the job's scheduled times. Otherwise, the call rejects with
    * `invalid-argument`. The occurrence never runs concurrently with itself. If this call is skipped, the next delivery
    * runs it. With the lock service, the key needs `locks:admin`. Default: false.
+   *
+   * If the job has a stored schedule, the occurrence is checked against that schedule and its time zone, even if the
+   * call passes different ones. A forced run never changes the stored schedule.
    */
   readonly force?: boolean;
   /**

@@ -11,6 +11,18 @@ import { type CronField, translateCron, translateQuartz, WEEKDAY_FIELD } from ".
  * - `cloudflare`, `deno`: **Sunday is 1**, and times are in UTC.
  * - `aws`: EventBridge. Sunday is 1. There are six fields, ending with the year.
  * - `quartz`: Sunday is 1, and seconds come first.
+ *
+ * If your code runs on Cloudflare or Deno, choose the dialect of the scheduler that fires the job, such as `cron` for
+ * QStash or pg_cron. Otherwise, weekday numbers can be rejected or read as the wrong day. The platform wrappers and the
+ * `from…` functions set it for you.
+ *
+ * Names such as `MON-FRI` mean the same in every dialect, as do step values (`5/15`: every 15, starting at 5) and
+ * end-of-month offsets (`L-1`, `L-1W`).
+ *
+ * If an expression has both a day of the month and a weekday, Holdfast matches either one. However, node-cron requires
+ * both to match, and so does cron(8) if either field starts with `*`. If your scheduler requires both, put a plus sign
+ * before the weekday in Holdfast's copy of the expression: `0 0 1-7 * +MON`. Otherwise, Holdfast reports missed runs on
+ * days that match only one field.
  */
 export type ScheduleDialect = "cron" | "cloudflare" | "deno" | "aws" | "quartz";
 

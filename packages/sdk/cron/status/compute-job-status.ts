@@ -14,7 +14,10 @@ export interface JobStatus {
   readonly nextAt: Date | null;
   /**
    * True if a run is more than `missedAfterMs` late, none has succeeded since, and none is running. Also true if a run
-   * that didn't set `lockAtMostForMs` has been in progress for over an hour.
+   * that didn't set `lockAtMostForMs` has been in progress for over an hour, or for `lockAtLeastForMs` if that's longer.
+   *
+   * With `overlap: "allow"`, the status covers only the latest runs, and an overdue run's duplicates are still skipped.
+   * Set `lockAtMostForMs` for such a job, so that a hung run ends.
    */
   readonly overdue: boolean;
   /** If the job is overdue, the first scheduled time with no successful run, or else when its long run started. */

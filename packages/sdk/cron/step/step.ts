@@ -31,11 +31,15 @@ export interface StepOptions {
   /**
    * How long to remember that the step finished. After that, a rerun of the occurrence repeats it. Range: 1,000 to
    * 31,622,400,000 ms. Default: the maximum, 366 days.
+   *
+   * It must last as long as the occurrence can run again. If the job runs at least once a day and you never rerun an
+   * occurrence that's more than a week old, 14 days is enough.
    */
   readonly keepForMs?: number;
   /**
    * The namespace to include in `idempotencyKey`, so that apps with the same job name and provider account get different
    * keys. Required with `createCronOver`, whose backend doesn't reveal its namespace. Otherwise, the job's is used.
+   * Never change it, or a retry gets a different key.
    */
   readonly namespace?: string;
 }
@@ -50,6 +54,10 @@ export interface StepOptions {
  * Vercel and Lambda, the first one takes two more to record the run's source.
  *
  * Await every step. If one is still running when the job's other work has ended, the run waits for it, and fails if it fails.
+ *
+ * Steps can run in parallel. If one fails, the run waits for the others, so give each step its own timeout. A step counts
+ * as unfinished if it returns nothing after any of your code has found `run.signal` aborted. So with parallel steps, check
+ * and pass on only each step's own `signal`.
  *
  * @param run - The run that `cron.run` or a platform wrapper passed to the job.
  * @param name - Identifies the step within its job. In a loop, include the item's ID. The step's `once` key is

@@ -13,6 +13,9 @@ export interface CloudflareTrigger {
  * Identifies a Cloudflare Cron Trigger run. The occurrence is `scheduledTime` rounded down to the minute, because
  * `scheduledTime` can be several seconds into that minute.
  *
+ * Unless you set `maxRequests`, a `cron.run` call with these options spends about 10 subrequests at most on waiting for
+ * another run, because the free plan allows only 50.
+ *
  * @example
  * ```ts
  * async scheduled(controller, env, ctx) {

@@ -86,7 +86,8 @@ export function cloudflareCron<
  *
  * `run.signal` aborts 5 seconds before Cloudflare's 15-minute limit. `ttlMs` defaults to 1.5 times the interval until
  * the trigger next fires, up to 5 minutes. A short run uses 2 or 3 subrequests. A 15-minute run uses about 10, or 30 if
- * its trigger fires every minute. Waiting for another run adds about 10.
+ * its trigger fires every minute. Waiting for another run adds about 10. Starting a run takes more if Redis hasn't
+ * cached Holdfast's scripts yet, or with `attempts: 1`.
  *
  * @param options - See {@link CronHandlerOptions}. `store` can also be a function that takes the `scheduled` arguments:
  * `(controller, env) => durableObjectStore(env.HOLDFAST)`.

@@ -37,7 +37,15 @@ export type { LambdaContext };
  * The invocation fails, so that Lambda retries it, if the handler throws, stops early for its signal, or returns a
  * failure, such as a `statusCode` of 400 or higher. It also fails if the database is unavailable, or if another run
  * holds the lock for more than half of the remaining time or until `schedule` next fires. With `overlap: "skip"`, an
- * invocation that finds another occurrence running returns `undefined` instead.
+ * invocation that finds another occurrence running returns `undefined` instead. That also drops a failed run's retry, or
+ * another rule's event. `waitMs` replaces both limits on waiting, so keep it below the function's timeout. With
+ * `maxRequests`, a crashed run's lock can take minutes to expire, and outlast Lambda's retries.
+ *
+ * Lambda freezes the process after an invocation, so the result is recorded first. If the database goes down after the
+ * handler succeeds, the invocation still returns before the timeout, so Lambda doesn't retry finished work.
+ *
+ * In TypeScript, `context.run` doesn't compile if you annotate `context` as `Context`. Leave it unannotated, or pass type
+ * arguments: `withEventBridge<ScheduledEvent, Context, void>(…)`.
  *
  * If another function or a target with a different input has claimed the run in the same account and region, the
  * invocation fails with `kind-mismatch` instead of being skipped. It does the same for another account, unless you set

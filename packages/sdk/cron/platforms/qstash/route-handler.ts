@@ -44,7 +44,15 @@ const MAX_WORKER_WAIT_REQUESTS = 9;
  * The run fails if the handler throws, or returns a non-2xx response or another failure such as an `Error`. QStash's
  * retry then runs it again. The handler's response or error reaches the framework unchanged, once the response's body
  * has ended. For duplicates, and if the handler doesn't return a `Response`, the route responds like {@link answerFor}.
- * A message waits up to a minute for another run, and then gets a 503 whose `Retry-After` grows with each retry.
+ * A message waits up to a minute for another run, or half the time until Vercel's timeout if that's shorter. It then gets
+ * a 503 whose `Retry-After` delays successive retries by about 1, 5, and 25 minutes, or longer for later messages.
+ *
+ * `run.signal` aborts if the lock is lost, and just before Vercel's deadline or, if none is reported, after 24 hours. A
+ * retry can then overlap a handler that ignores the signal.
+ *
+ * In TypeScript, `request.run` doesn't compile if you annotate `request` as `NextRequest`. Pass a type argument instead:
+ * `withQStash<NextRequest>(…)`. If the handler has more parameters, list their types too:
+ * `withQStash<Request, [env: Env]>(…)`.
  *
  * @param job - The job's name. Give each route its own. If a route serves multiple jobs, pass a function of the
  *   handler's arguments, which is called after the request is verified. If it returns no name, or one built from

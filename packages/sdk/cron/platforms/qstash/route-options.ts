@@ -14,7 +14,8 @@ export interface QStashOptions extends Omit<CronHandlerOptions, "backoff"> {
   /**
    * The exact URL that QStash calls, including its query. Set it if a rewrite changes the path, or to check the host
    * and path prefix too. Default: the request's URL, ignoring the origin, a removed path prefix, a trailing slash, the
-   * query's order, and path parameters added to the query.
+   * query's order, and path parameters added to the query. By default, the signature therefore doesn't cover a query
+   * parameter that repeats a path segment, such as `/report?force=report`.
    */
   readonly url?: string | undefined;
   /**
