@@ -11,18 +11,13 @@ const EVERY_HALF_HOUR = "*/30 * * * *";
 const INTERVAL_MS = HOUR_MS / 2;
 
 const statusSample = await loadRecipe("cron-status", { runs: "once", call: undefined });
-const missedSample = await loadRecipe("cron-never-fired", {
-  runs: "once",
-  call: undefined,
-  edits: { "0 3 * * *": EVERY_HALF_HOUR, "2 * 86_400_000": "lookbackMs" },
-});
 
-onEveryEngine("the cron guide's monitoring samples", (f) => {
+onEveryEngine("the cron guide's monitoring calls", (f) => {
   useNewNamespace(f);
 
-  async function printedBy(sample: typeof statusSample, globals = {}): Promise<unknown[][]> {
+  async function printedBy(sample: typeof statusSample): Promise<unknown[][]> {
     const log = vi.fn();
-    await sample({ modules: {}, globals: { ...globals, console: { log } } });
+    await sample({ modules: {}, globals: { console: { log } } });
     return log.mock.calls;
   }
 
@@ -36,8 +31,10 @@ onEveryEngine("the cron guide's monitoring samples", (f) => {
     }
     await sleepUntil(Date.now() + INTERVAL_MS / 2);
   }
-  const missedStates = async (lookbackMs: number) =>
-    (await printedBy(missedSample, { lookbackMs })).map(([, state]) => state);
+  function missedIn(lookbackMs: number) {
+    const since = new Date(Date.now() - lookbackMs);
+    return createCron().missed("backup", { schedule: EVERY_HALF_HOUR, timeZone: "UTC", since });
+  }
 
   it("list every failed job if the jobs fill more than one page", async () => {
     const cron = createCron();
@@ -49,13 +46,13 @@ onEveryEngine("the cron guide's monitoring samples", (f) => {
 
   it("don't report a success as missed, even if it's more than 7 days old", async () => {
     await runForEightDays((time) => new Date(time));
-    expect(await missedStates(7 * DAY_MS)).toEqual([]);
-    expect(await missedStates(7 * DAY_MS + INTERVAL_MS)).toEqual([]);
+    expect(await missedIn(7 * DAY_MS)).toEqual([]);
+    expect(await missedIn(7 * DAY_MS + INTERVAL_MS)).toEqual([]);
   });
 
   it("don't report a success with an ID as missed, even if it's older than the last 200 deliveries", async () => {
     await runForEightDays((time) => `message-${time}`);
-    expect(await missedStates(200 * INTERVAL_MS)).toEqual([]);
-    expect(await missedStates(201 * INTERVAL_MS)).toEqual([]);
+    expect(await missedIn(200 * INTERVAL_MS)).toEqual([]);
+    expect(await missedIn(201 * INTERVAL_MS)).toEqual([]);
   });
 });

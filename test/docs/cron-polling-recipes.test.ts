@@ -1,19 +1,16 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import worker from "../../examples/recipes/src/polling/cloudflare.ts";
+import { GET } from "../../examples/recipes/src/polling/vercel.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { writePageModules } from "./write-snippet-modules.ts";
 
-// Runs the polling samples from the Cloudflare and Vercel cron guides with a fake clock.
-
-const { path } = writePageModules(["docs/guides/cron/cloudflare.md", "docs/guides/cron/vercel.md"]);
-const worker = (await import(path("poll.ts"))).default;
-const { GET } = await import(path("poll-route.ts"));
+// Runs the polling examples for Cloudflare and Vercel with a fake clock.
 
 const MINUTE_MS = 60_000;
 const POLL_URL = "https://feeds.test/poll";
 const SECRET = "0123456789abcdef";
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
-onEveryEngine("the cron guides' polling sample", (f) => {
+onEveryEngine("the polling examples", (f) => {
   let polls: number;
   /** The start of the current minute, which is 58 seconds old when a test begins. */
   let minute: number;
@@ -41,7 +38,7 @@ onEveryEngine("the cron guides' polling sample", (f) => {
   });
 
   const trigger = (scheduledTime: number, cron = "* * * * *") =>
-    worker.scheduled({ cron, scheduledTime }, { ...process.env });
+    worker.scheduled({ cron, scheduledTime }, { ...process.env, POLL_URL });
   const request = (authorization: string): Promise<Response> =>
     GET(new Request("https://app.example/cron/poll", { headers: { authorization } }));
 

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { cleanUp } from "../../examples/recipes/src/vercel-schedule/clean-up.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { DAY_MS, HOUR_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { sleepUntil } from "../cron/schedule/virtual-time-helpers.ts";
@@ -7,10 +8,9 @@ import { writePageModules } from "./write-snippet-modules.ts";
 
 // Runs the cron guides' samples for multiple tasks, private functions, and fallback schedules with a fake clock.
 
-const { path } = writePageModules(["docs/guides/cron.md", "docs/guides/cron/vercel.md"]);
+const { path } = writePageModules(["docs/concepts/occurrences.md", "docs/guides/cron/vercel.md"]);
 const tasks = await import(path("tasks-route.ts"));
 const digest = await import(path("stand-in-route.ts"));
-const { cleanUp } = await import(path("clean-up.ts"));
 
 const API_URL = "https://api.test";
 const SECRET = "0123456789abcdef";

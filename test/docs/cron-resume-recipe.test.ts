@@ -38,6 +38,15 @@ onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
     expect(chargedTenants()).toEqual(["acme", "globex", "globex", "globex"]);
   });
 
+  it("charges the other tenants, and retries only the first, if the first tenant's charge fails", async () => {
+    charge.mockImplementationOnce(throwing("declined"));
+    await expect(fire(MONTHLY)).rejects.toThrow("declined");
+    expect(chargedTenants()).toEqual(["acme", "globex"]);
+    await passTime(15 * MINUTE_MS);
+    await fire(RECOVERY);
+    expect(chargedTenants()).toEqual(["acme", "globex", "acme"]);
+  });
+
   it("leaves a live run alone, and resumes it with the same key after it crashes", async () => {
     const [began, liveFetch] = [gate(), fetch];
     let isKilled = false;

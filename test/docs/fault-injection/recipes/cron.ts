@@ -45,12 +45,13 @@ export const recipes: Recipes = {
   "examples/schedulers/src/qstash.ts": once(callWorker),
   "cron-fire": job((app) => app.fire(), workInAsyncBlock, skipsDuplicates),
   "cron-steps": job((app) => app.billTenant("acme"), insertWorkBefore("// Send"), edit("0 2 1 * *", DAILY_CRON), skipsDuplicates),
+  "cron-local-date": job((app) => app.sendDigest(DAILY_CRON), workInAsyncBlock, skipsDuplicates),
   "occurrences-fired-by": job((app) => app.report(DAILY_CRON), workInAsyncBlock, skipsDuplicates),
   "cron-node-takeover": job(fireCronTick, workInAsyncBlock, edit(", { timezone: nightly.timeZone }", "")),
   "cron-eventbridge-tenants": job(invokeLambda, insertWorkBefore("// Send"), edit("event.tenant", '"acme"'), { queuesRuns: true }),
   "cron-missed-after-ms": job(get),
   "cron-catch-up": job(asScript, workInAsyncBlock, neverRetries, awaitCatchUp),
-  "cron-cloudflare-is-first": job(fireCronTrigger, pollingJob),
+  "examples/recipes/src/polling/cloudflare.ts": job(fireCronTrigger, pollingJob),
   "cron-cloudflare-add-totals": job(fireCronTrigger, edit("0 3 * * *", DAILY_CRON)),
   "cron-cloudflare-resume": job(fireCronTrigger, edit("0 2 1 * *", DAILY_CRON), edit('"acme", "globex"', '"acme"'), insertWorkBefore("// Charge")),
   "cron-cloudflare-rerun": serialized(
@@ -63,21 +64,14 @@ export const recipes: Recipes = {
   "cron-qstash-hono": once(callHonoApp("/report")),
   "cron-vercel-route": job(get, insertWorkBefore("return Response")),
   "cron-vercel-find-task": job(get),
-  "cron-vercel-is-first": job(get, pollingJob, skipFault("the work is slow", "A slow poll may meet the next one.")),
+  "examples/recipes/src/polling/vercel.ts": job(get, pollingJob, skipFault("the work is slow", "A slow poll may meet the next one.")),
   "cron-vercel-after": job(async (app, caller) => (await get(app, caller)) && app.registered()),
-  "cron-vercel-from-vercel": job((app) => app.cleanUp({ name: "cleanup", scheduledAt: scheduledAt() }), workInAsyncBlock),
+  "examples/recipes/src/vercel-schedule/clean-up.ts": job((app) => app.cleanUp({ name: "cleanup", scheduledAt: scheduledAt() }), workInAsyncBlock),
   "cron-vercel-res-end": job(callVercelFunction, insertWorkBefore("res.end")),
   "cron-vercel-sveltejs": job(callWithEvent("GET")),
 };
 
 export const excluded: ExcludedSamples = {
-  "It only shows what a call answers, and snippets.tools.test.ts runs it.": [
-    "occurrences-deliver",
-    "cron-status",
-    "cron-never-fired",
-  ],
-  "It sets something up, and has no work of its own.": [
-    "cron-create-cron-over",
-    "cron-vercel-handle-schedule",
-  ],
+  "It only shows what a call answers, and snippets.tools.test.ts runs it.": ["cron-status"],
+  "It sets something up, and has no work of its own.": ["cron-create-cron-over"],
 };
