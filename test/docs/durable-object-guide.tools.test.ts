@@ -39,13 +39,13 @@ describe("the Durable Object guide", { timeout: 120_000 }, () => {
       expect([await deliver(), await deliver()]).toEqual(["okReceived.", "okReceived."]);
 
       // The log is ordered, so it's complete once a later event appears.
-      await fetch(`http://${host}`, { method: "POST", body: '{"id":"last"}' });
-      await vi.waitFor(() => expect(log()).toContain('{"id":"last"}'), WAIT_OPTIONS);
+      await fetch(`http://${host}`, { method: "POST", body: '{"account":"acme","id":"last"}' });
+      await vi.waitFor(() => expect(log()).toContain('{"account":"acme","id":"last"}'), WAIT_OPTIONS);
       expect(log().match(/sending the report|handling \S+|it has already succeeded/g)).toEqual([
         "sending the report",
-        'handling {"id":"evt_1"}',
+        'handling {"account":"acme","id":"evt_1"}',
         "it has already succeeded",
-        'handling {"id":"last"}',
+        'handling {"account":"acme","id":"last"}',
       ]);
     },
   );
@@ -226,10 +226,15 @@ describe("the Durable Object guide", { timeout: 120_000 }, () => {
     expect((await history()).missed).not.toContain(missed);
   });
 
-  it("the webhook returns 400 if the event ID is missing, empty, or not a string", async () => {
+  it("the webhook returns 400 if the account or event ID is missing, empty, or not a string", async () => {
     const { host } = await startWranglerDev(await createProject(filesOf("wrangler.jsonc", "src/index.ts")));
-    for (const body of ['{"id":{"value":1}}', '{"id":true}', '{"id":""}', "{}", "null"])
-      expect((await fetch(`http://${host}/webhook`, { method: "POST", body })).status, body).toBe(400);
+    const statusOf = async (event: unknown) =>
+      (await fetch(`http://${host}/webhook`, { method: "POST", body: JSON.stringify(event) })).status;
+    const valid = { account: "acme", id: "evt_1" };
+    for (const field of ["account", "id"])
+      for (const value of [{ value: 1 }, true, "", undefined])
+        expect(await statusOf({ ...valid, [field]: value }), `${field}: ${value}`).toBe(400);
+    expect([await statusOf(null), await statusOf(valid)]).toEqual([400, 200]);
   });
 
   it("the sample Worker handles an event once in Node if its binding is a memory store", async () => {
@@ -244,7 +249,7 @@ describe("the Durable Object guide", { timeout: 120_000 }, () => {
           const env = { HOLDFAST: memoryStore() };
           const log = vi.spyOn(console, "log");
           const deliver = () => {
-            const request = new Request("https://example.com/webhook", { method: "POST", body: '{"id":"evt_1"}' });
+            const request = new Request("https://example.com/webhook", { method: "POST", body: '{"account":"acme","id":"evt_1"}' });
             return worker.fetch(request, env, { waitUntil() {} });
           };
           await Promise.all([deliver(), deliver()]);

@@ -12,17 +12,32 @@ const load = async (id: string, globals = {}) =>
 const log = vi.fn();
 const { default: worker } = await load("durable-object-worker", { console: { log } });
 
-beforeEach(() => void vi.useFakeTimers({ toFake: ["Date"] }));
+beforeEach(() => {
+  log.mockClear();
+  vi.useFakeTimers({ toFake: ["Date"] });
+});
 afterEach(() => void vi.useRealTimers());
 const skipDays = (days: number) => vi.setSystemTime(Date.now() + days * DAY_MS);
+
+function deliver(env: object, account: string) {
+  const body = JSON.stringify({ account, id: "evt_1" });
+  return worker.fetch(new Request("https://shop.test/webhook", { method: "POST", body }), env, {
+    waitUntil() {},
+  });
+}
+
+it("the Durable Object guide's webhook handles each account's event once if two accounts use the same ID", async () => {
+  const env = { HOLDFAST: memoryStore() };
+  for (const account of ["acme", "globex", "acme"]) await deliver(env, account);
+  expect(log).toHaveBeenCalledTimes(2);
+});
 
 it("the Durable Object guide's webhook skips an event that's resent after 30 days, but not after 32", async () => {
   const env = { HOLDFAST: memoryStore() };
   const runs = [];
   for (const days of [0, 30, 2]) {
     skipDays(days);
-    const request = new Request("https://shop.test/webhook", { method: "POST", body: '{"id":"evt_1"}' });
-    await worker.fetch(request, env, { waitUntil() {} });
+    await deliver(env, "acme");
     runs.push(log.mock.calls.length);
   }
   expect(runs).toEqual([1, 1, 2]);

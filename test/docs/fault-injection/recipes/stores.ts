@@ -20,6 +20,14 @@ const twoNamespaces = {
     export const newOnce = createOnce({ namespace: "tenant-1" });
     export const oldOnce = createOnce();`,
 };
+/** Adds the account that the event is for. */
+const callWorkerWithAccount: typeof callWorker = (app, caller) => {
+  const body = JSON.stringify({ ...caller.event, account: "acme" });
+  return callWorker(
+    app,
+    Object.create(caller, { request: { value: () => caller.request(undefined, { body }) } }),
+  );
+};
 const useTestDatabase = {
   edits: { '"http://127.0.0.1:8079"': "process.env.UPSTASH_REDIS_REST_URL", "local-token": TOKEN },
 };
@@ -27,7 +35,7 @@ const useTestDatabase = {
 // biome-ignore format: a line for each recipe
 export const recipes: Recipes = {
   "durable-object-worker > cloudflareCron": job(fireCronTrigger, insertWorkBefore('console.log("sending'), noNamespace),
-  "durable-object-worker > handleEvent": once(callWorker, insertWorkBefore('console.log("handling'), noNamespace),
+  "durable-object-worker > handleEvent": once(callWorkerWithAccount, insertWorkBefore('console.log("handling'), noNamespace),
   "durable-object-get-locks": serialized((app) => app.getLocks().request("42", work), noNamespace),
   "examples/recipes/src/durable-object/once-in-both.ts": once((app, { id }) => app.onceInBoth(app.newOnce, app.oldOnce, id, work), twoNamespaces, threeDayDedupe, noNamespace),
   "stores-rest-store": serialized(asScript, workInCallback, useTestDatabase),
