@@ -50,7 +50,13 @@ class WebLockManager {
  * namespace share locks with each other and with `locks.readWrite(name)`. Creating a manager performs no I/O.
  *
  * A manager sends requests one at a time so they take effect in order. You can use separate managers for independent
- * work.
+ * work. A call that's waiting for a busy lock doesn't block other calls. In a Cloudflare Worker, calls are ordered only
+ * within each HTTP request.
+ *
+ * The manager uses the `defaults` of `locks`, except `waitMs`, `fair`, and `renew`. An empty name becomes `"-"`. A
+ * request rejects with `kind-mismatch` if its name is in use as a mutex, semaphore, or election, and with
+ * `invalid-argument` on a quorum. Unlike the native API, it never throws `InvalidStateError` or `SecurityError`. To
+ * simulate two tabs in a test, create two managers, each with its own `createLocks()`.
  *
  * @throws TypeError, RangeError for invalid options.
  * @example

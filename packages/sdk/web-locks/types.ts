@@ -79,6 +79,9 @@ export interface LockManager {
    * Returns the held and pending locks of all managers in the namespace, with up to 100 holders and 100 waiters per
    * lock. Locks are read sequentially, so the snapshot isn't atomic.
    *
+   * Sends one database request per 1,000 Redis keys, plus one for each batch of up to 100 locks used in the last
+   * minute. Locks with multiple waiters, or in different Redis Cluster slots, need separate requests.
+   *
    * @throws HoldfastError if the store is unreachable.
    */
   query(): Promise<LockManagerSnapshot>;

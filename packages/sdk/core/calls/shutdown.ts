@@ -17,7 +17,7 @@ import { POST_CALLBACK_WAIT_MS } from "../store/retry.ts";
 //   a follower                           immediately        the deadline
 //   a callback whose result is stored    at the deadline    CALLBACK_CLEANUP_MS after the deadline
 //
-// These rules are documented in docs/guides/locks.md.
+// These rules are documented in docs/guides/shutdown.md.
 
 /**
  * The default time for work to finish. Platforms kill a process seconds after asking it to stop (5 seconds on Deno

@@ -97,6 +97,10 @@ export interface Guard {
  * Create one per process and reuse it. The server only deduplicates retries from the last 16 guards that wrote a key
  * with the same fencing token.
  *
+ * Each call is one request, and a retry or duplicate of it can't undo a later write. The token is stored in a second
+ * key in the same cluster slot: `{key}:fence`, or `key::fence` if your key already has a hash tag. It's kept for
+ * `keepMs` after the last write, even if the value is deleted.
+ *
  * @throws HoldfastError `invalid-argument` for invalid options.
  * @example
  * ```ts

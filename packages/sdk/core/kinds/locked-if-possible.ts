@@ -15,7 +15,8 @@ import { isOutOfQuotaOrMemory, isStoreDown } from "./outage-errors.ts";
 export interface LockedIfPossibleOptions extends RequestOptions {
   /**
    * How long the database can fail or stay unresponsive before one last request confirms the outage. A slower database
-   * looks like an outage, so keep this well above your worst latency. It doesn't limit the wait for a busy lock. Range:
+   * looks like an outage, so keep this well above your worst latency. It doesn't limit the wait for a busy lock. If the
+   * store's own timeout (`timeoutMs`, or a quorum's `nodeTimeoutMs`) is shorter, that still limits each request. Range:
    * 500 to 60,000 ms. Default: 2,000.
    */
   readonly answerWithinMs?: number;
@@ -47,6 +48,17 @@ const MAX_DETECTION_RESTARTS = 3;
  * If the database is down, full, or out of quota, this logs a warning and calls `fn` with `undefined` instead of a
  * lease. A database that's slower than `answerWithinMs` is treated as down. `fn` runs at most once, and never without a
  * lease after the call has found the lock busy. Unlike `request`, this returns the result even if the lease was lost.
+ *
+ * It's an outage if the database or lock service times out, refuses connections, or returns a server error such as 503,
+ * or if Upstash has stopped the database ("temporarily rate-limited"). It isn't one if settings are missing, Redis is
+ * read-only, or a Durable Object or its Cloudflare account is overloaded. Other failures, such as a wrong host, can go
+ * either way. The lock service returns 503 whenever it can't reach its database, so a 429 from that database looks like
+ * an outage. With `upstashStore`, a 502 or 503 may reject, so prefer the default REST store.
+ *
+ * `fn` can occasionally run without the lock while another caller holds it, because some problems look like an outage.
+ * Examples include a lost reply followed by a slow reconnect, a full connection pool, an overloaded process, a slow
+ * quorum node, and a certificate error in a Worker. If the database grants the lock after the call has given up, it's
+ * released in the background, which requires `waitUntil` in a Worker.
  *
  * @throws The error from `fn`, the signal's reason, and any error from `request` that isn't an outage: for example,
  * LockTimeoutError for a busy lock, `unauthorized` for an invalid token, or `unavailable` for an ordinary HTTP 429.

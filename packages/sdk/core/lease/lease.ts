@@ -30,6 +30,9 @@ export interface LeaseJSON {
  * A lease ends when you call `release()` or when it's lost. If it's lost, `signal` aborts with a `LockLostError` by the
  * time the lease expires, even if the store is unreachable. If a stale write would be harmful, send `fence` with each
  * write and have the resource reject lower tokens. Logging a lease doesn't reveal its owner token.
+ *
+ * `await using` releases the lease, and throws a `LockLostError` if it was lost, unless the block has already seen the
+ * loss. If the block throws too, JavaScript wraps both errors in a `SuppressedError`.
  */
 export interface Lease extends AsyncDisposable {
   /** The lock name, or the first one if there are multiple. */
@@ -74,7 +77,11 @@ export interface Lease extends AsyncDisposable {
    * Returns the JSON that `locks.adopt` takes in another process. Because that process may now rely on the lease, this
    * client's `close()` no longer releases it. `release()` still does.
    *
-   * This client stops renewing the lease, unless you passed `renew` or a callback is running under it.
+   * This client stops renewing the lease, unless you passed `renew` or a callback is running under it. It doesn't
+   * release the lock at `maxHoldMs`, but does when `request` or `await using` ends.
+   *
+   * Use the lease in only one process. If one process releases it or downgrades it to a read lock, the other doesn't
+   * notice until it next extends the lease.
    */
   handOver(): LeaseJSON;
 }
