@@ -1,7 +1,7 @@
 import type { LanguageModel, UIMessage } from "ai";
 import { MockLanguageModelV4 } from "ai/test";
 
-// An app around the chat guide's module, for both Node and workerd. A test server provides the threads and model
+// An app around the chat example, for both Node and workerd. A test server provides the threads and model
 // output.
 
 interface GuideModule {

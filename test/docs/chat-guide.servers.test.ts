@@ -11,12 +11,12 @@ import { type RunningServer, serve } from "../support/http-server.ts";
 import { deployedCompatibility } from "../support/start-built-worker.ts";
 import { type RunningWorker, startWorkerd } from "../support/workerd.ts";
 import { chatApp } from "./chat-app.ts";
+import { chatExample, importChatExample } from "./chat-example.ts";
 import { writePageModules } from "./write-snippet-modules.ts";
 
-// Runs the chat guide's module verbatim, with the real AI SDK, over HTTP.
+// Runs the chat example verbatim, with the real AI SDK, over HTTP.
 
-const PAGE = "docs/guides/chat.md";
-const { path, write } = writePageModules([PAGE]);
+const { write } = writePageModules([]);
 const PATIENCE = { timeout: 20_000, interval: 50 };
 const NAMESPACE = "staging";
 
@@ -25,14 +25,17 @@ type Start = (env: Record<string, string>, backend: string) => Promise<RunningWo
 const inNode: Start = async (env, backend) => {
   for (const [name, value] of Object.entries(env)) vi.stubEnv(name, value);
   vi.spyOn(console, "error").mockImplementation(() => {});
-  const app = chatApp(await import(path("chat.ts")), backend);
+  const app = chatApp(await importChatExample("chat.ts"), backend);
   return serve(getRequestListener(app, { overrideGlobalObjects: false }));
 };
 
 const inWorkerd: Start = async (env, backend) => {
-  const page = readFileSync(new URL(`../../${PAGE}`, import.meta.url), "utf8");
+  const page = readFileSync(chatExample("README.md"), "utf8");
   const [forWorkers = ""] = /^import .* "cloudflare:workers";[^`]+/m.exec(page) ?? [];
-  write("chat-worker.ts", readFileSync(path("chat.ts"), "utf8").replace(/^const locks = .*/m, forWorkers));
+  write(
+    "chat-worker.ts",
+    readFileSync(chatExample("chat.ts"), "utf8").replace(/^const locks = .*/m, forWorkers),
+  );
   const main = `import * as guide from "./chat-worker.ts";
     import { chatApp } from "../chat-app.ts";
     export default { fetch: chatApp(guide, "${backend}") };`;
@@ -65,7 +68,7 @@ const startBackend = () =>
     }
   });
 
-onRealEngine("the chat guide's sample", (f) => {
+onRealEngine("the chat example", (f) => {
   describe.each([
     ["Node", inNode],
     ["workerd", inWorkerd],
@@ -185,7 +188,7 @@ onRealEngine("the chat guide's sample", (f) => {
       it.each(["reacts to", "misses"])(
         "releases the thread's lock when stopped during a tool call if the AI SDK %s the abort signal",
         async (sdk) => {
-          const printed = readFileSync(path("chat.ts"), "utf8");
+          const printed = readFileSync(chatExample("chat.ts"), "utf8");
           expect(printed).toContain("abortSignal: run.signal");
           const source = sdk === "misses" ? printed.replace(/abortSignal: run\.signal,?/, "") : printed;
           const [chat, guide] = [openChat(), await import(write(`chat-${crypto.randomUUID()}.ts`, source))];
@@ -219,7 +222,7 @@ onRealEngine("the chat guide's sample", (f) => {
     // Workers aren't notified of shutdown.
     if (start === inNode)
       it("saves the partial reply and releases the lock when the server shuts down", async () => {
-        const source = `${readFileSync(path("chat.ts"), "utf8")}\nexport { locks };`;
+        const source = `${readFileSync(chatExample("chat.ts"), "utf8")}\nexport { locks };`;
         const [chat, guide] = [openChat(), await import(write(`chat-${crypto.randomUUID()}.ts`, source))];
         const body = JSON.stringify({ id: chat.id, text: "one" });
         const request = new Request(app.url, { method: "POST", body });

@@ -12,11 +12,10 @@ import {
 import { MockLanguageModelV4 } from "ai/test";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { writePageModules } from "./write-snippet-modules.ts";
+import { importChatExample } from "./chat-example.ts";
 
-// Connects the AI SDK's client to the chat guide's module. It answers a tool call by resending the assistant's message.
+// Connects the AI SDK's client to the chat example. It answers a tool call by resending the assistant's message.
 
-const { path } = writePageModules(["docs/guides/chat.md"]);
 const INPUT = { seats: 2 };
 const inputSchema = jsonSchema({ type: "object" });
 
@@ -85,7 +84,7 @@ class BrowserChat extends AbstractChat<UIMessage> {
   }
 }
 
-onEveryEngine("the chat guide's tool calls", (f) => {
+onEveryEngine("the chat example's tool calls", (f) => {
   beforeEach(() => {
     vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
     vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
@@ -99,7 +98,7 @@ onEveryEngine("the chat guide's tool calls", (f) => {
 
   /** Opens a thread whose reply waits for a tool. `book` needs approval, and `locate` runs in the browser. */
   async function openChat(tool: "book" | "locate" | "weather", ...laterParts: object[]) {
-    const { answer, stop } = await import(path("chat.ts"));
+    const { answer, stop } = await importChatExample("chat.ts");
     const doStream = vi
       .fn(async () => modelTurn("stop", ...text("Done.")))
       .mockResolvedValueOnce(callTool(tool, "call", ...laterParts));
@@ -232,8 +231,8 @@ onEveryEngine("the chat guide's tool calls", (f) => {
 
   /** Sends a message from a client that submits tool results automatically, and serves the stop route. */
   async function startReply(turns: ReturnType<typeof modelTurn>[], onToolCall = async () => {}) {
-    const { answer, stop } = await import(path("chat.ts"));
-    const { stopReply } = await import(path("chat-stop-button.ts"));
+    const { answer, stop } = await importChatExample("chat.ts");
+    const { stopReply } = await importChatExample("stop-button.ts");
     const doStream = vi.fn(async () => turns.shift() ?? modelTurn("stop", ...text("Done.")));
     const model = new MockLanguageModelV4({ doStream });
     const book = vi.fn(() => "Table 7");

@@ -2,11 +2,9 @@ import { simulateReadableStream, type UIMessage } from "ai";
 import { MockLanguageModelV4 } from "ai/test";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { writePageModules } from "./write-snippet-modules.ts";
+import { importChatExample } from "./chat-example.ts";
 
-// Checks what the chat guide's module saves, under virtual time. chat-guide.servers.test.ts runs it over HTTP.
-
-const { path } = writePageModules(["docs/guides/chat.md"]);
+// Checks what the chat example saves, under virtual time. chat-guide.servers.test.ts runs it over HTTP.
 
 const start = (delta: string) => [
   { type: "text-start", id: "1" },
@@ -24,7 +22,7 @@ const streaming = (...chunks: object[]) =>
 const replying = (text: string) => streaming(...start(text), { type: "text-end", id: "1" }, finish);
 const question = (text: string) => ({ id: text, role: "user", parts: [{ type: "text", text }] });
 
-onEveryEngine("the chat guide's answer() function", (f) => {
+onEveryEngine("the chat example's answer() function", (f) => {
   beforeEach(() => {
     vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
     vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
@@ -37,7 +35,7 @@ onEveryEngine("the chat guide's answer() function", (f) => {
 
   /** Opens a thread that has one question and its reply. */
   async function openThread() {
-    const { answer, stop } = await import(path("chat.ts"));
+    const { answer, stop } = await importChatExample("chat.ts");
     let saved: UIMessage[] = [];
     const thread = { id: f.name(), load: async () => saved, save: async (all: UIMessage[]) => (saved = all) };
     async function send(message: object | undefined, model = replying("reply")): Promise<number> {

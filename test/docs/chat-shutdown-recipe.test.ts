@@ -7,11 +7,11 @@ import { loadRecipe } from "./fault-injection/load-recipe.ts";
 import { sleep } from "./fault-injection/mock-external-service.ts";
 import { startRecipe, useNewNamespace } from "./recipe-helpers.ts";
 
-// Combines the chat guide's module with the locking guide's shutdown helper.
+// Combines the chat example with the shutdown guide's helper.
 
 const spec = { runs: "in turn", call: undefined } as const;
 const tracking = await loadRecipe("locks-track-requests", spec);
-const chat = await loadRecipe("chat-stream-text", {
+const chat = await loadRecipe("examples/recipes/src/chat/chat.ts", {
   ...spec,
   edits: { "lockedResponse(locks,": "lockedResponse(tracked," },
 });

@@ -6,7 +6,8 @@ import { adjustableClock, onEveryEngine } from "../support/fixture.ts";
 import { sleep } from "./fault-injection/mock-external-service.ts";
 import { loadSample, QUIET, runInlineCall, useEmptyDatabase } from "./recipe-helpers.ts";
 
-const debouncer = await loadSample("debounce");
+const DEBOUNCE = "examples/recipes/src/debounce/debounce.ts";
+const debouncer = await loadSample(DEBOUNCE);
 const latchSample = await loadSample("sharing-count-down", {
   "// in the first worker": "\nawait pause('between the parts');",
   "// in the second worker": "\nawait pause('before the wait');",
@@ -24,6 +25,36 @@ onEveryEngine("the locks guides' advice for slow or late work", (f) => {
     expect(migrate).toHaveBeenCalledTimes(3);
   });
 
+  it.each([
+    [0, 1000],
+    [50, 1000],
+    [50, 4500],
+    [300, 4500],
+  ])(
+    "timed-out work stops before the next holder starts, with a %i ms round trip, if it needs %i ms to stop",
+    async (roundTripMs, stopMs) => {
+      const toDatabase = fetch;
+      vi.stubGlobal("fetch", async (...request: Parameters<typeof fetch>) => {
+        await sleep(roundTripMs / 2);
+        return toDatabase(...request).finally(() => sleep(roundTripMs / 2));
+      });
+      const steps: string[] = [];
+      async function buildReport({ signal }: Lease) {
+        await new Promise((resolve) => signal.addEventListener("abort", resolve));
+        await sleep(stopMs);
+        steps.push("stopped");
+      }
+      const scope = { locks: createLocks(), buildReport };
+      const timedOut = runInlineCall("docs/guides/locks.md", 'locks.request("report"', scope).catch(
+        (error) => error,
+      );
+      await sleep(2000);
+      await createLocks().request("report", { waitMs: 66_000 }, () => steps.push("next"));
+      expect(await timedOut).toMatchObject({ reason: "max-hold" });
+      expect(steps).toEqual(["stopped", "next"]);
+    },
+  );
+
   it.each([100, 120_000])("debounced rebuilds of %i ms don't overlap, and see the last edit", async (ms) => {
     const [{ debounce }, { locks }] = [await debouncer(QUIET), f.client()];
     const state = { edits: 0, indexed: 0, running: 0, mostRunning: 0 };
@@ -34,7 +65,7 @@ onEveryEngine("the locks guides' advice for slow or late work", (f) => {
       state.indexed = seen;
       state.running--;
     }
-    const work = () => runInlineCall("docs/guides/sharing.md", 'locks.request("index-', { locks, rebuild });
+    const work = () => runInlineCall(DEBOUNCE, 'locks.request("index-', { locks, rebuild });
     const edit = async (atMs: number) => {
       await sleep(atMs);
       state.edits++;
@@ -56,7 +87,7 @@ onEveryEngine("the locks guides' advice for slow or late work", (f) => {
   });
 
   it.each([
-    ["docs/guides/migrating/redlock.md", "locks.acquireAll("],
+    ["docs/guides/migrating/README.md", "locks.acquireAll("],
     ["docs/guides/transactions.md", "locks.acquireAll("],
   ])("the acquireAll call in %s holds its locks for longer than the TTL", async (page, start) => {
     const scope = { locks: f.client().locks, names: ["account:1", "account:2"] };

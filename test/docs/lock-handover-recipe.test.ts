@@ -1,18 +1,18 @@
 import { expect, it, vi } from "vitest";
-import type { Lease } from "../../packages/sdk/core/index.ts";
-import { onEveryEngine } from "../support/fixture.ts";
+import { createLocks, type Lease, restStore } from "../../packages/sdk/core/index.ts";
+import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { sleep } from "./fault-injection/mock-external-service.ts";
 import { loadSample, QUIET, useEmptyDatabase } from "./recipe-helpers.ts";
 
 const sample = await loadSample("locks-adopt");
 
-onEveryEngine("the locks guide's background job", (f) => {
+onEveryEngine("the handover guide's background job", (f) => {
   useEmptyDatabase(f);
 
-  async function handOver(renew = false) {
+  async function handOver({ ttlMs = 60_000, renew = false } = {}) {
     const [worker, otherWorker] = [await sample(QUIET), await sample(QUIET)];
     const { locks } = f.client();
-    const lease = await locks.acquire(f.name(), { ttlMs: 60_000, renew });
+    const lease = await locks.acquire(f.name(), { ttlMs, renew });
     const holderFences: number[] = [];
     /** Outlasts the TTL, and then records who holds the lock. */
     const work = vi.fn(async (_: Lease) => {
@@ -43,7 +43,7 @@ onEveryEngine("the locks guide's background job", (f) => {
   );
 
   it("starts right away if the route keeps renewing its lease", async () => {
-    const { worker, message } = await handOver(true);
+    const { worker, message } = await handOver({ renew: true });
     const startedAt = Date.now();
     await worker.runJob(message, async () => expect(Date.now() - startedAt).toBeLessThan(1000));
     expect.assertions(1);
@@ -54,6 +54,25 @@ onEveryEngine("the locks guide's background job", (f) => {
     await expect(worker.runJob(message, () => Promise.reject(new Error("503")))).rejects.toThrow("503");
     await worker.runJob(message, work);
     expect(holderFences).toEqual([work.mock.lastCall?.[0].fence]);
+  });
+
+  it("retries a crashed job within 30 seconds if the route's lease was for an hour", async () => {
+    const { otherWorker, message } = await handOver({ ttlMs: 3_600_000 });
+    const never = () => new Promise<never>(() => {});
+    let crashedAt: number | undefined;
+    const send: typeof fetch = (...request) => (crashedAt === undefined ? fetch(...request) : never());
+    const store = restStore({ url: f.gateway.url, token: TOKEN, fetch: send });
+    const holdfast = { createLocks: () => createLocks({ store }) };
+    const crashing = await sample({ ...QUIET, modules: { holdfast } });
+    void crashing.runJob(message, () => {
+      crashedAt = Date.now();
+      return never();
+    });
+    await sleep(1000);
+    const retriedAt = await new Promise<number>((resolve) =>
+      otherWorker.runJob(message, () => resolve(Date.now())),
+    );
+    expect(retriedAt - Number(crashedAt)).toBeLessThan(31_000);
   });
 
   it("makes a late job wait while someone else holds the lock", async () => {

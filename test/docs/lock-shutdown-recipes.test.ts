@@ -7,15 +7,17 @@ import { Caller } from "./fault-injection/simulated-callers.ts";
 import { Shutdown } from "./fault-injection/simulated-shutdown.ts";
 import { loadSample, passTime, QUIET, useEmptyDatabase } from "./recipe-helpers.ts";
 
-const server = await loadSample("locks-book-parcel");
-const trackingServer = await loadSample("locks-book-parcel", {
+const SHIPMENTS = "examples/node-servers/src/shipments.ts";
+const AS_ANN = { "request.headers.authorization": '"Bearer ann"' };
+const server = await loadSample(SHIPMENTS, AS_ANN);
+const trackingServer = await loadSample(SHIPMENTS, {
   "[drained,": "[drained.then(tracked.finished),",
   "export function serve": "export const tracked = trackRequests(locks);\nexport function serve",
 });
 const tracker = await loadSample("locks-track-requests");
 const leader = await loadSample("leader", { "createLocks().election": "locks.election" });
 
-onEveryEngine("graceful shutdown in the locks guides", (f) => {
+onEveryEngine("graceful shutdown of servers and leaders", (f) => {
   useEmptyDatabase(f);
   afterEach(() => void vi.clearAllTimers());
 
@@ -53,7 +55,7 @@ onEveryEngine("graceful shutdown in the locks guides", (f) => {
 
   it("the server finishes a 50-second booking if drainMs is 55 seconds", async () => {
     await stopWhileBooking(55_000, 50_000);
-    expect(await f.gateway.command("GET", "parcel-of:42")).toBe("parcel");
+    expect(await f.gateway.command("GET", "parcel-of:ann:42")).toBe("parcel");
   });
 
   it.each([

@@ -1,29 +1,19 @@
-import { hash } from "node:crypto";
-import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { writePageModules } from "./write-snippet-modules.ts";
 
-// Runs the guides' modules verbatim under virtual time. worker-recipes.test.ts covers the Workers modules.
+// Runs the lock guides' modules and examples verbatim under virtual time. worker-recipes.test.ts covers the Workers modules.
 
-const GUIDES = [
-  "token-refresh",
-  "queue-consumer",
-  "without-the-lock",
-  "leader",
-  "sharing",
-  "limit-concurrency",
-  "update",
-];
-const { path } = writePageModules(GUIDES.map((guide) => `docs/guides/${guide}.md`));
+const { path } = writePageModules(["docs/guides/without-the-lock.md", "docs/guides/sharing.md"]);
 const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const LAMBDA_EXAMPLE = join(import.meta.dirname, "../../examples/aws-lambda/src/handler.ts");
-const HOUR_MS = 3_600_000;
+const EXAMPLES = join(import.meta.dirname, "../../examples/recipes/src");
 
 onEveryEngine("the guides' code samples", (f) => {
   let loads = 0;
   const load = (recipe: string) => loadFile(path(recipe));
+  const loadExample = (file: string) => loadFile(join(EXAMPLES, file));
   /** Loads a module as a separate process would, with database credentials in the environment. */
   function loadFile(file: string) {
     vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
@@ -39,162 +29,9 @@ onEveryEngine("the guides' code samples", (f) => {
     return () => f.gateway.faults.clear();
   }
 
-  it("an access token is fetched once for all callers and refreshed a minute before it expires", async () => {
-    const processes = [await load("token.ts"), await load("token.ts")];
-    let fetched = 0;
-    const refresh = () => sleep(500).then(() => ({ access_token: `token-${++fetched}`, expires_in: 3600 }));
-    const ask = () =>
-      Promise.all([...processes, ...processes].map(({ accessToken }) => accessToken(refresh)));
-    expect(await ask()).toEqual(Array(4).fill("token-1"));
-    await sleep(HOUR_MS - 90_000);
-    expect(await ask()).toEqual(Array(4).fill("token-1"));
-    await sleep(60_000);
-    expect(await ask()).toEqual(Array(4).fill("token-2"));
-  });
-
-  it("a revoked access token is refreshed only once, even if callers get their 401s at different times", async () => {
-    const processes = [await load("token.ts"), await load("token.ts")];
-    await f.gateway.command("DEL", "holdfast:{once:token:crm}:task");
-    let [fetched, refused] = [0, 0];
-    const refresh = async () => ({ access_token: `token-${++fetched}`, expires_in: 3600 });
-    const toDatabase = fetch;
-    vi.stubGlobal("fetch", async (url: string, init: RequestInit) => {
-      if (url !== "https://crm.test") return toDatabase(url, init);
-      if (new Headers(init.headers).get("authorization") !== "Bearer token-1") return new Response("ok");
-      await sleep(++refused * 1000);
-      return new Response(null, { status: 401 });
-    });
-    onTestFinished(() => void vi.unstubAllGlobals());
-    const calls = [0, 1, 0, 1, 0, 1].map((i) => processes[i].callApi("https://crm.test", refresh));
-    expect((await Promise.all(calls)).map(({ status }) => status)).toEqual(Array(6).fill(200));
-    expect({ refused, fetched }).toEqual({ refused: 6, fetched: 2 });
-  });
-
-  it("a server that shuts down during a token refresh still saves the access and refresh tokens", async () => {
-    const [{ once, accessToken }, successor] = [await load("token.ts"), await load("token.ts")];
-    await f.gateway.command("DEL", "holdfast:{once:token:crm}:task");
-    const [{ locks }, key] = [f.client(), f.name()];
-    const refresh = vi.fn(async () => {
-      await sleep(2000);
-      await locks.update(key, () => "new refresh token");
-      return { access_token: "new access token", expires_in: 3600 };
-    });
-    const refreshing = accessToken(refresh);
-    await vi.waitFor(() => expect(refresh).toHaveBeenCalled());
-    for (const client of [once, locks]) await client.close();
-    expect(await f.gateway.command("GET", key)).toBe("new refresh token");
-    expect([await successor.accessToken(refresh), await refreshing]).toEqual(
-      Array(2).fill("new access token"),
-    );
-    expect(refresh).toHaveBeenCalledOnce();
-  });
-
-  it("a server that shuts down during a slow refresh saves the rotated token, so the next server doesn't refresh", async () => {
-    const [stopping, successor] = [await load("rotating-token.ts"), await load("rotating-token.ts")];
-    await f.gateway.command("DEL", "holdfast:{once:token:crm:ann}:task");
-    await f.gateway.command("SET", "crm:refresh-token:ann", "1");
-    const exchange = vi.fn(async (token: string) => {
-      await sleep(token === "1" ? 8000 : 0);
-      return { access_token: `access ${token}`, refresh_token: String(Number(token) + 1), expires_in: 3600 };
-    });
-    const refreshing = stopping.accessToken("ann", exchange).catch(() => {});
-    await vi.waitFor(() => expect(exchange).toHaveBeenCalled());
-    const next = successor.accessToken("ann", exchange);
-    await stopping.stop();
-    expect(await f.gateway.command("GET", "crm:refresh-token:ann")).toBe("2");
-    expect([await refreshing, await next, exchange.mock.calls.flat()]).toEqual([
-      "access 1",
-      "access 1",
-      ["1"],
-    ]);
-  });
-
-  it("a rotated refresh token is used for the next refresh even if the database failed to save it", async () => {
-    const { accessToken } = await load("rotating-token.ts");
-    await f.gateway.command("DEL", "holdfast:{once:token:crm:ann}:task");
-    await f.gateway.command("SET", "crm:refresh-token:ann", "1");
-    const exchange = async (token: string) => ({
-      access_token: "access",
-      refresh_token: String(Number(token) + 1),
-      expires_in: 3600,
-    });
-    const refused = accessToken("ann", (token: string) => {
-      const error = "ERR max requests limit exceeded";
-      f.gateway.faults.inject({ action: "status", status: 400, error, times: Number.POSITIVE_INFINITY });
-      return exchange(token);
-    });
-    await expect(refused).rejects.toMatchObject({ code: "refused" });
-    f.gateway.faults.clear();
-    await sleep(60_000);
-    await accessToken("ann", exchange);
-    expect(await f.gateway.command("GET", "crm:refresh-token:ann")).toBe("3");
-  });
-
-  it("the existing refresh token is reused if the provider doesn't return a new one", async () => {
-    const { accessToken, once } = await load("rotating-token.ts");
-    await f.gateway.command("SET", "crm:refresh-token:ann", "1");
-    for (const _ of [1, 2]) {
-      await once.forget("token:crm:ann");
-      expect(
-        await accessToken("ann", async (sent: string) => ({ access_token: `for ${sent}`, expires_in: 3600 })),
-      ).toBe("for 1");
-    }
-  });
-
-  it.each([
-    ["token.ts", 60_000],
-    ["rotating-token.ts", 600_000],
-    ["cookie-token.ts", 600_000],
-  ])("%s refreshes again %i ms after a refresh hangs, and no sooner", async (recipe, maxHoldMs) => {
-    vi.stubEnv("HOLDFAST_NAMESPACE", f.name());
-    const { accessToken, refreshSession } = await load(recipe);
-    await f.gateway.command("SET", "crm:refresh-token:ann", "1");
-    // Hashing takes real time, which virtual time doesn't wait for.
-    const digest = vi.spyOn(crypto.subtle, "digest").mockResolvedValue(new ArrayBuffer(32));
-    onTestFinished(() => digest.mockRestore());
-    const refresh =
-      recipe === "token.ts" ? accessToken : (accessToken ?? refreshSession).bind(undefined, "ann");
-    refresh(() => new Promise(() => {})).catch(() => {});
-    const exchange = vi.fn(async () => ({ access_token: "access", expires_in: 3600 }));
-    await sleep(maxHoldMs - 15_000);
-    await expect(refresh(exchange)).rejects.toMatchObject({ code: "timeout" });
-    await sleep(5000);
-    await refresh(exchange);
-    expect(exchange).toHaveBeenCalledOnce();
-  });
-
-  it("each device's session is refreshed separately, and a request with the old cookie gets the new cookie", async () => {
-    const processes = [await load("cookie-token.ts"), await load("cookie-token.ts")];
-    // Hashing takes real time, which virtual time doesn't wait for.
-    const digest = vi.spyOn(crypto.subtle, "digest");
-    digest.mockImplementation(
-      async (_, data) => Uint8Array.from(hash("sha256", data as Uint8Array, "buffer")).buffer,
-    );
-    onTestFinished(() => digest.mockRestore());
-    const [laptop, phone] = [f.name(), f.name()];
-    const valid = new Set([laptop, phone]);
-    async function exchange(token: string) {
-      await sleep(500);
-      if (!valid.delete(token)) throw new Error("invalid_grant");
-      return `${token}+`;
-    }
-    const visit = (cookie?: string) =>
-      Promise.all(processes.map(({ refreshSession }) => refreshSession(cookie, exchange)));
-    expect(await Promise.all([visit(laptop), visit(phone)])).toEqual([
-      [`${laptop}+`, `${laptop}+`],
-      [`${phone}+`, `${phone}+`],
-    ]);
-    await sleep(10_000);
-    expect(await visit(phone)).toEqual([`${phone}+`, `${phone}+`]);
-    expect(await f.gateway.command("KEYS", `*${phone}*`)).toEqual([]);
-    await sleep(30_000);
-    await expect(visit(phone)).rejects.toThrow("invalid_grant");
-    await expect(visit(undefined)).rejects.toThrow("no session");
-  });
-
   describe("a slot reserved during checkout", () => {
     it("is granted once for five concurrent calls by one user, and blocks other users until released", async () => {
-      const [one, other] = [await load("slots.ts"), await load("slots.ts")];
+      const [one, other] = [await loadExample("checkout/slots.ts"), await loadExample("checkout/slots.ts")];
       const [slot, second, ann, bob] = [f.name(), f.name(), f.name(), f.name()];
       const answers = await Promise.all([one, other, one, other, one].map(({ hold }) => hold(slot, ann)));
       expect(answers.sort()).toEqual([...Array(4).fill("already-yours"), "granted"]);
@@ -209,7 +46,12 @@ onEveryEngine("the guides' code samples", (f) => {
     });
 
     it("expires even if its user asks again, and that user can't release the next holder's reservation", async () => {
-      const [{ hold, freeAll }, slot, ann, bob] = [await load("slots.ts"), f.name(), f.name(), f.name()];
+      const [{ hold, freeAll }, slot, ann, bob] = [
+        await loadExample("checkout/slots.ts"),
+        f.name(),
+        f.name(),
+        f.name(),
+      ];
       await hold(slot, ann);
       await sleep(9 * 60_000);
       expect(await hold(slot, ann)).toBe("already-yours");
@@ -218,21 +60,6 @@ onEveryEngine("the guides' code samples", (f) => {
       await freeAll(ann);
       expect(await hold(slot, ann)).toBe("taken");
     });
-  });
-
-  it("the queue consumer retries for over 30 minutes during an outage and has a dead letter queue", async () => {
-    vi.doMock("cloudflare:workers", () => ({ env: process.env, waitUntil() {} }));
-    const logged = vi.spyOn(console, "error").mockImplementation(() => {});
-    onTestFinished(() => {
-      vi.doUnmock("cloudflare:workers");
-      logged.mockRestore();
-    });
-    const [settings] = JSON.parse(`{${readFileSync(path("queues.jsonc"))}}`).queues.consumers;
-    const message = { body: { id: "1", url: "https://mail.test" }, retry: vi.fn() };
-    startOutage();
-    await (await load("consumer.ts")).default.queue({ queue: "mail", messages: [message] });
-    expect(settings.max_retries * message.retry.mock.lastCall?.[0].delaySeconds).toBeGreaterThan(30 * 60);
-    expect(settings).toHaveProperty("dead_letter_queue");
   });
 
   it("the AWS Lambda example responds before its timeout if an outage begins while it's running", async () => {
@@ -296,7 +123,10 @@ onEveryEngine("the guides' code samples", (f) => {
   });
 
   it("debounce runs only the last call of each burst, even if the burst lasts longer than the debounce delay", async () => {
-    const [processes, name] = [[await load("debounce.ts"), await load("debounce.ts")], f.name()];
+    const [processes, name] = [
+      [await loadExample("debounce/debounce.ts"), await loadExample("debounce/debounce.ts")],
+      f.name(),
+    ];
     const ran: number[] = [];
     const calls = [0, 400, 800, 1200, 1600, 5000, 5300].map(async (atMs, i) => {
       await sleep(atMs);
@@ -307,7 +137,7 @@ onEveryEngine("the guides' code samples", (f) => {
   });
 
   it("debounce runs only the last of 40 calls made within the debounce delay", async () => {
-    const [{ debounce }, name] = [await load("debounce.ts"), f.name()];
+    const [{ debounce }, name] = [await loadExample("debounce/debounce.ts"), f.name()];
     const ran: number[] = [];
     const calls = Array.from({ length: 40 }, async (_, i) => {
       await sleep(i * 100);
@@ -337,6 +167,28 @@ onEveryEngine("the guides' code samples", (f) => {
     expect(streaming.most).toBe(5);
   });
 
+  it("callPartnerFor serves a tenant right away if another tenant has a backlog of 20 calls", async () => {
+    const [{ callPartnerFor }, toDatabase] = [await load("partner.ts"), fetch];
+    vi.stubGlobal("fetch", (url: string, init: RequestInit) =>
+      url === "https://partner.test" ? sleep(3000).then(() => new Response()) : toDatabase(url, init),
+    );
+    onTestFinished(() => void vi.unstubAllGlobals());
+    const backlog = Array.from({ length: 20 }, () => callPartnerFor("acme", "https://partner.test"));
+    await sleep(500);
+    const startedAt = Date.now();
+    await callPartnerFor("globex", "https://partner.test");
+    const elapsedMs = Date.now() - startedAt;
+    await Promise.all(backlog);
+    expect(elapsedMs).toBeLessThan(3500);
+  });
+
+  it("mayTry allows two attempts per minute", async () => {
+    const [{ mayTry }, user] = [await loadExample("attempt-limit/may-try.ts"), f.name()];
+    expect([await mayTry(user), await mayTry(user), await mayTry(user)]).toEqual([true, true, false]);
+    await sleep(61_000);
+    expect(await mayTry(user)).toBe(true);
+  });
+
   it("callPartner aborts a call that hangs for a minute", async () => {
     const { callPartner } = await load("partner.ts");
     const toDatabase = fetch;
@@ -352,7 +204,7 @@ onEveryEngine("the guides' code samples", (f) => {
   });
 
   it("forwardEvents releases its semaphore permit if the client disconnects before the upstream API responds", async () => {
-    const { forwardEvents } = await load("partner.ts");
+    const { forwardEvents } = await loadExample("event-proxy/forward-events.ts");
     const toDatabase = fetch;
     let client = new AbortController();
     vi.stubGlobal("fetch", async (url: string, init: RequestInit) => {
@@ -371,7 +223,7 @@ onEveryEngine("the guides' code samples", (f) => {
   });
 
   it("forwardEvents holds a semaphore permit until the client disconnects or the upstream request fails", async () => {
-    const { forwardEvents } = await load("partner.ts");
+    const { forwardEvents } = await loadExample("event-proxy/forward-events.ts");
     const [cancel, toDatabase] = [vi.fn(), fetch];
     vi.stubGlobal("fetch", async (url: string, init: RequestInit) => {
       if (url === "https://down.test") throw new TypeError("fetch failed");

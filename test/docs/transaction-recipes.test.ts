@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
-import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { ROOT } from "./fault-injection/code-samples.ts";
 import { blocksOf } from "./markdown-code-blocks.ts";
 import { writePageModules } from "./write-snippet-modules.ts";
 
@@ -14,20 +15,14 @@ function blocksIn(guide: string) {
   return [...blocksOf("test", page, text), ...blocksOf("app", page, text)];
 }
 
-/** Writes the guide's snippet that defines `name` as a module that exports it. */
+/** Returns a module that exports `name`: an example file, or the guide's snippet that defines it. */
 function moduleWith(guide: string, name: string): string {
+  if (guide.endsWith(".ts")) return `${ROOT}/examples/recipes/src/${guide}`;
   const snippet = blocksIn(guide).find(({ code }) => code.includes(`function ${name}(`));
   if (!snippet) throw new Error(`${guide}.md has no function ${name}`);
   const isExported = snippet.code.includes(`export async function ${name}(`);
   return write(`${name}.ts`, isExported ? snippet.code : `${snippet.code}\nexport { ${name} };\n`);
 }
-
-describe("the unit test in the transactions guide", async () => {
-  moduleWith("transactions", "credit");
-  const unitTest = blocksIn("transactions").find(({ note }) => note.endsWith("credit.test.ts"));
-  // Renamed so that a concurrent run doesn't collect it as a test file.
-  await import(write("credit-test.ts", unitTest?.code ?? ""));
-});
 
 onEveryEngine("the guides' update and transaction samples", (f) => {
   async function load(guide: string, name: string) {
@@ -41,9 +36,16 @@ onEveryEngine("the guides' update and transaction samples", (f) => {
     return (await import(`${moduleWith(guide, name)}?${f.name()}`))[name];
   }
 
-  it("don't overdraw an account if a withdrawal and a transfer run concurrently", async () => {
+  it("don't overdraw an account if an update and a transfer run concurrently", async () => {
     const transfer = await load("transactions", "transfer");
-    const withdraw = await load("update", "withdraw");
+    async function withdraw(user: string, cents: number) {
+      let isCovered = false;
+      await f.client().locks.update(`funds:${user}`, (funds) => {
+        isCovered = Number(funds) >= cents;
+        return isCovered ? String(Number(funds) - cents) : undefined;
+      });
+      return isCovered;
+    }
     for (let round = 0; round < 5; round++) {
       await f.gateway.command("SET", "funds:ada", 100);
       const results = await Promise.all([withdraw("ada", 70), transfer("ada", "bob", 70)]);
@@ -56,9 +58,7 @@ onEveryEngine("the guides' update and transaction samples", (f) => {
     async (cents) => {
       const transfer = await load("transactions", "transfer");
       const credit = await load("transactions", "credit");
-      const withdraw = await load("update", "withdraw");
       await f.gateway.command("MSET", "funds:ada", 100, "funds:bob", 100);
-      await expect(withdraw("ada", cents)).rejects.toThrow("positive integer");
       await expect(transfer("ada", "bob", cents)).rejects.toThrow("positive integer");
       await expect(credit("ada", f.name(), cents)).rejects.toThrow("positive integer");
       expect(await f.gateway.command("MGET", "funds:ada", "funds:bob")).toEqual(["100", "100"]);
@@ -68,14 +68,12 @@ onEveryEngine("the guides' update and transaction samples", (f) => {
   it.each([
     ["update", "addToCart", [undefined, "book"]],
     ["update", "mayExport", [undefined]],
-    ["update", "free", [undefined, "ada"]],
-    ["update", "freeAll", [undefined]],
-    ["update", "withdraw", [undefined, 1]],
+    ["checkout/slots.ts", "free", [undefined, "ada"]],
+    ["checkout/slots.ts", "freeAll", [undefined]],
     ["transactions", "transfer", ["ada", undefined, 1]],
     ["transactions", "credit", ["ada", undefined, 1]],
-    ["transactions", "mayTry", [undefined]],
-    ["stores", "sell", [undefined]],
-    ["migrating/own-lock", "welcome", [undefined]],
+    ["attempt-limit/may-try.ts", "mayTry", [undefined]],
+    ["migrating/README", "welcome", [undefined]],
   ])("reject a missing ID (guide %s, function %s)", async (guide, name, args) => {
     await expect((await load(guide, name))(...args)).rejects.toThrow("required");
   });

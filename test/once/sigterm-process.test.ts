@@ -1,26 +1,26 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import fc from "fast-check";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { ENTRIES } from "../../scripts/package/entries.ts";
+import { read } from "../docs/fault-injection/code-samples.ts";
 import { writePageModules } from "../docs/write-snippet-modules.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 
-// Runs the guide's server in a series of processes, stopping each with a real SIGTERM.
+// Runs the shipments example in a series of processes, stopping each with a real SIGTERM.
 
 const ROUNDS = 5;
 const ORDERS = 12;
 const ORDER_EVERY_MS = 25;
 const CART = "1,2,3,4,5,6,7,8,9,10";
 
-const { path, write } = writePageModules(["docs/guides/locks.md"]);
+const { write } = writePageModules([]);
 const toSource = (_: string, subpath: string) =>
   JSON.stringify(new URL(`../../packages/${ENTRIES[`.${subpath}`]}`, import.meta.url).href);
-const sample = readFileSync(path("stopping-server.ts"), "utf8").replace(/"holdfast([\w/]*)"/g, toSource);
+const sample = read("examples/node-servers/src/shipments.ts").replace(/"holdfast([\w/]*)"/g, toSource);
 // Shorten the drain but not the deadline, so the clients can close while handlers are still running.
 if (!sample.includes("sleep(drainMs)")) throw new Error("The sample no longer has sleep(drainMs).");
 write("server.ts", sample.replace("sleep(drainMs)", "sleep(Number(process.argv.at(-1)))"));
@@ -68,7 +68,7 @@ async function startProvider(bookingMs = 40) {
   return { state, url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` };
 }
 
-onRealEngine("the locks guide's graceful shutdown example, run as a real process", (f) => {
+onRealEngine("the graceful shutdown example, run as a real process", (f) => {
   async function startServer(...args: string[]) {
     const env = { UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN };
     const child = spawn(process.execPath, [PROGRAM, ...args], { env, stdio: ["ignore", "pipe", "inherit"] });

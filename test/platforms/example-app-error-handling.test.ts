@@ -50,9 +50,9 @@ it("the Next.js orders route places one order per customer if the shop accepts a
   expect(await order("mallory")).toEqual([401, 2]);
 });
 
-it("the locks guide's server returns 503 for new requests on open connections during shutdown", async () => {
+it("the shipments server returns 503 for new requests on open connections during shutdown", async () => {
   const shutdown = new Shutdown();
-  const app = await start("locks-book-parcel", shutdown, { setInterval() {} });
+  const app = await start("examples/node-servers/src/shipments.ts", shutdown, { setInterval() {} });
   const book = vi.fn(async () => "parcel");
   const server = app.serve(3000, book);
   const openRequest = gate();

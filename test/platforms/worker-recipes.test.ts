@@ -9,7 +9,7 @@ import { startWorkerd } from "../support/workerd.ts";
 
 // Runs the guides' Worker modules verbatim, using workerd's own queues and Workflows.
 
-const { write } = writePageModules(["docs/guides/queue-consumer.md", "docs/guides/workflow-lock.md"]);
+const { write } = writePageModules(["docs/guides/webhook.md", "docs/guides/workflow-lock.md"]);
 const TOKEN = "test-token";
 const PATIENCE = { timeout: 30_000, interval: 50 };
 
@@ -61,7 +61,11 @@ const pathsBelow = (prefix: string) =>
   received.flatMap(({ path }) => (path?.startsWith(prefix) ? [path] : []));
 
 it("the queue consumer recipe processes a duplicated message once", async () => {
-  const messages = ["a", "b", "a", "b", "last"].map((id) => ({ id, url: `${target}/message/${id}` }));
+  const messages = ["a", "b", "a", "b", "last"].map((id) => ({
+    account: "acme",
+    id,
+    url: `${target}/message/${id}`,
+  }));
   await start({ messages });
   await vi.waitFor(() => expect(pathsBelow("/message")).toContain("/message/last"), PATIENCE);
   expect(pathsBelow("/message")).toEqual(["/message/a", "/message/b", "/message/last"]);

@@ -1,0 +1,25 @@
+import { createLocks } from "holdfast";
+
+const locks = createLocks();
+
+/**
+ * Allows two attempts per minute, using `TIME` to avoid depending on callers' clocks.
+ *
+ * A lock doesn't stop a key from expiring, so each change sets the expiration again. If the key expires
+ * mid-transaction, `HINCRBY` recreates it without a TTL, but `EXPIREAT` then receives a past time and deletes it.
+ */
+export async function mayTry(user: string): Promise<boolean> {
+  if (!user) throw new Error("A user is required.");
+  const key = `tries:${user}`;
+  const reads = [["TIME"], ["HMGET", key, "count", "endsAt"]] as const;
+  const { written } = await locks.transaction(key, reads, ([[now], [count, endsAt]]) => {
+    if (Number(count) >= 2) return;
+    const end = endsAt ?? Number(now) + 60;
+    return [
+      ["HINCRBY", key, "count", 1],
+      ["HSET", key, "endsAt", end],
+      ["EXPIREAT", key, end],
+    ];
+  });
+  return written;
+}
