@@ -1,6 +1,6 @@
 # Runs `doctor` and the store contract tests against a hosted Upstash database. The `verify` job is skipped unless the
 # UPSTASH_REDIS_REST_URL and UPSTASH_REDIS_REST_TOKEN repository secrets are set.
-# See docs/start/install.md for what a run costs and what data it leaves behind.
+# See docs/maintainers/testing.md for what a run costs and what data it leaves behind.
 name: upstash
 on:
   schedule:

@@ -10,9 +10,19 @@ const ROOT = fileURLToPath(new URL("../..", import.meta.url));
 const CODE = /^ *(`{3,})[\s\S]*?^ *\1$|`[^`\n]*`/gm;
 const LINK = /\]\((?!\w+:)([^)\s#]*)(?:#([^)\s]+))?\)/g;
 
-const pages = globSync(["*.md", "docs/**/*.md", "{packages,apps}/*/README.md", ".changeset/*.md"], {
-  cwd: ROOT,
-});
+const pages = globSync(
+  [
+    "*.md",
+    "docs/**/*.md",
+    "{packages,apps}/*/README.md",
+    "examples/*/README.md",
+    "examples/*/src/**/*.md",
+    ".changeset/*.md",
+  ],
+  {
+    cwd: ROOT,
+  },
+);
 
 /** Returns the anchors GitHub generates for a page's headings. */
 async function anchorsOf(page: string): Promise<Set<string>> {
@@ -67,7 +77,7 @@ it("no page has an empty benchmark results block", () => {
 });
 
 /** These pages ship without the source files, so they mention paths instead of linking to them. */
-const namingSources = ["benchmarks", "checking", "glossary", "quorum-tokens", "recipes", "testing"].map(
+const namingSources = ["benchmarks", "glossary", "quorum-tokens", "recipes", "simulation", "testing"].map(
   (page) => `docs/maintainers/${page}.md`,
 );
 
@@ -114,9 +124,17 @@ describe("docs/start/platforms and docs/guides/cron", () => {
   it("the pages link to every source file of the example apps", () => {
     const sources = globSync(["examples/*/{src,app}/**/*.ts", "examples/*/{main,server,cron}.ts"], {
       cwd: ROOT,
+      exclude: ["examples/recipes/**"],
     });
     expect(platforms.flatMap((page) => examplesOf(read(page))).sort()).toEqual(sources.sort());
   });
+});
+
+it("a guide links to every recipe's folder or one of its files", () => {
+  const guides = globSync("docs/**/*.md", { cwd: ROOT }).map(read).join("");
+  const recipes = globSync("examples/recipes/src/*", { cwd: ROOT });
+  expect(recipes).not.toEqual([]);
+  expect(recipes.filter((folder) => !guides.includes(`../${folder}`))).toEqual([]);
 });
 
 describe("blocksOf", () => {

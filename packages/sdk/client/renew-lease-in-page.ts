@@ -10,6 +10,9 @@ import { checkIdleOptions, type IdleOptions, whenIdle } from "./page/user-idle-t
  * Renews a lease until it's released or lost, like the `renew` option, and optionally releases it when the user is
  * idle. A crashed page blocks the lock for the lease's `ttlMs`; 15,000 is a good value, even for hidden tabs.
  *
+ * `client.request`, `useLock`, and Web Locks renew leases in the same way. `createLocks` in a browser has no worker to
+ * renew during a dialog.
+ *
  * On release after `idleMs`, `lease.signal` aborts with reason `taken` so the page can stop editing.
  *
  * @throws HoldfastError `invalid-argument` if the options or the lease are invalid.

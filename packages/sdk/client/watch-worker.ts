@@ -80,7 +80,9 @@ export function createPageReporter(
  * Pass the returned port to the worker's client as `releasePort`. Each worker needs its own port.
  *
  * Watching continues until the worker's client is closed. `client` is the page's client and needs permission to release
- * the worker's locks.
+ * the worker's locks, and both must act for the same user. Leaving the page also releases the worker's leases, but if the
+ * back/forward cache freezes the worker first, they may expire instead. Shared workers and service workers outlive pages
+ * and can't be watched, so give them short leases.
  *
  * @throws HoldfastError `invalid-argument` without `navigator.locks`, which requires a secure context (HTTPS).
  * @example

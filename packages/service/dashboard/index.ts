@@ -43,8 +43,9 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
 
 /**
  * Serves the dashboard at `/` and the API reference at `/docs`. Mount it at the root alongside the lock service,
- * because the pages call the same origin. Its Content-Security-Policy allows only this site's own files. Other paths
- * fall through to your app.
+ * because the pages call the same origin. Its Content-Security-Policy allows only this site's own files, and blocks
+ * inline code and framing. Pages are never cached, and assets, whose names are content-hashed, are cached forever. Other
+ * paths fall through to your app.
  *
  * @param fetchAsset - Returns the site's files, from static assets on Workers or from the package directory elsewhere.
  * @example

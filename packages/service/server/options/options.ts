@@ -43,7 +43,9 @@ export interface LockServiceOptions {
   readonly keyCacheMs?: number;
   /**
    * Browser origins allowed to call the service, such as `https://app.example`. `http://localhost:*` allows any local
-   * port, and the wildcard also works with `127.0.0.1` and `[::1]`. Default: none.
+   * port, and the wildcard also works with `127.0.0.1` and `[::1]`. A page on another origin sends a preflight request
+   * before it first uses each URL, and before every read, such as `inspect`. Repeated acquires, renewals, and releases
+   * reuse their preflights. Default: none.
    */
   readonly allowedOrigins?: readonly string[];
   /**

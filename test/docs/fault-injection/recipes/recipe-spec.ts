@@ -78,7 +78,7 @@ export const skipsDuplicates = { skipsDuplicates: true } as const;
 export const runsUnlocked = { runsUnlocked: true } as const;
 export const writesLast = {
   writesLast: true,
-  data: { "funds:ada": "100", "crm:refresh-token:ann": "first" },
+  data: { "funds:ada": "100" },
 } as const;
 export const timesOut = { timesOut: true } as const;
 export const requiresId = { requiresId: true } as const;

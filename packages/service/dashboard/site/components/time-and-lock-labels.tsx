@@ -8,7 +8,10 @@ interface TimeLeftProps {
   readonly full?: boolean;
 }
 
-/** Shows a lease's remaining time. Also shows its last renewal, because a crashed holder stops renewing. */
+/**
+ * Shows a lease's remaining time. Also shows its last renewal, because a crashed holder stops renewing. Renewal times are
+ * known only for a lock's latest eight holders.
+ */
 export function TimeLeft({ since, expiresAt, renewedAt = since, full = false }: TimeLeftProps) {
   const notRenewedText = full ? "not renewed yet" : undefined;
   const renewedText = renewedAt > since ? `renewed ${formatAge(now.value - renewedAt)} ago` : notRenewedText;
