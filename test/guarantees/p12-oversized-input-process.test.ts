@@ -13,7 +13,6 @@ it.each([
   ["once results", "refused"],
   ["job results", "ran"],
   ["arrays of functions", "ran"],
-  ["Redlock resource lists", "invalid-argument"],
   ["errors", "rethrown"],
 ])("P12 a process with a 256 MB heap survives oversized %s", { timeout: 60_000 }, async (group, outcome) => {
   const { stdout } = await promisify(execFile)(process.execPath, ["--max-old-space-size=256", APP, group]);

@@ -1,8 +1,10 @@
+import { fail } from "node:assert";
 import { createElement } from "react";
 import { renderToString } from "react-dom/server";
 import { createClient } from "../../packages/sdk/client/index.ts";
 import { LocksProvider, useLock } from "../../packages/sdk/client/react/index.ts";
 import { Redlock } from "../../packages/sdk/compat/redlock/index.ts";
+import Redlock4 from "../../packages/sdk/compat/redlock-4/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
@@ -30,6 +32,8 @@ const VALUES: Record<string, () => unknown> = {
 };
 const forEachValue = (call: (value: never) => unknown) =>
   Object.entries(VALUES).map(([name, create]) => [name, () => call(create() as never)] as const);
+/** A long list that throws a different error if anything starts to copy it. */
+const unreadableList = (): never[] => Object.defineProperty(new Array<never>(SIZE), 0, { get: () => fail() });
 const newJob = () => ({ job: crypto.randomUUID(), occurrence: "1" });
 
 function render(metadata: never): string {
@@ -53,12 +57,9 @@ const GROUPS: Record<string, readonly (readonly [string, () => unknown])[]> = {
     return (await once(key, () => result)).result;
   }),
   "job results": forEachValue(async (result) => (await cron.run(newJob(), () => result)).outcome),
-  // These two arrays fill most of the heap, so each gets its own process.
+  // The array fills most of the heap, so it gets its own process.
   "arrays of functions": [
     ["result", async () => (await cron.run(newJob(), () => new Array(SIZE / 2.5).fill(text))).outcome],
-  ],
-  "Redlock resource lists": [
-    ["resources", () => new Redlock([store]).acquire(new Array(SIZE / 2.5).fill("name"), 1000)],
   ],
   errors: [
     ["message", () => storeError(new Error("token=a ".repeat(SIZE / 8)))],
@@ -66,7 +67,9 @@ const GROUPS: Record<string, readonly (readonly [string, () => unknown])[]> = {
   ],
   "names and lists": [
     ["lock name", () => locks.acquire(text())],
-    ["lock names", () => locks.acquireAll(new Array(20 * SIZE))],
+    ["lock names", () => locks.acquireAll(unreadableList())],
+    ["resources", () => new Redlock([store]).acquire(unreadableList(), 1000)],
+    ["version 4 resources", () => new Redlock4([store]).lock(unreadableList(), 1000)],
     ["lock prefix", () => locks.list({ prefix: text() })],
     ["once key", () => once(text(), () => {})],
     ["job", () => cron.run({ ...newJob(), job: "e\u0301\u0323".repeat(SIZE) }, () => {})],
@@ -77,10 +80,7 @@ const GROUPS: Record<string, readonly (readonly [string, () => unknown])[]> = {
       "time zone",
       () => cron.run({ job: "job", schedule: "@daily", timeZone: "\ufdfa".repeat(SIZE) }, () => {}),
     ],
-    [
-      "commands",
-      () => createLocks({ store: offlineStore }).transaction("name", new Array(20 * SIZE), () => []),
-    ],
+    ["commands", () => createLocks({ store: offlineStore }).transaction("name", unreadableList(), () => [])],
   ],
 };
 

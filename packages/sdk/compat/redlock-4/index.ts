@@ -151,7 +151,7 @@ export class Redlock extends ErrorEmitter<"clientError"> {
     const lockPromise = this.#redlock.acquire(resources, ttl, options).then(
       (heldLock) => new Lock(this, heldLock, retryCount),
       (error) =>
-        throwLockError(`Exceeded ${retryCount} attempts to lock the resource "${resources}".`, error),
+        throwLockError(() => `Exceeded ${retryCount} attempts to lock the resource "${resources}".`, error),
     );
     return nodeify(lockPromise, callback);
   }
@@ -164,7 +164,8 @@ export class Redlock extends ErrorEmitter<"clientError"> {
   unlock(lock: Lock, callback?: Callback<void>): Promise<void> {
     const unlockPromise = this.#redlock.release(lock.held).then(
       () => {},
-      (error) => throwLockError(`Unable to fully release the lock on resource "${lock.resource}".`, error),
+      (error) =>
+        throwLockError(() => `Unable to fully release the lock on resource "${lock.resource}".`, error),
     );
     return nodeify(unlockPromise, callback);
   }
@@ -182,7 +183,7 @@ export class Redlock extends ErrorEmitter<"clientError"> {
         lock.held = heldLock;
         return lock;
       },
-      (error) => throwLockError(`Cannot extend lock on resource "${lock.resource}".`, error),
+      (error) => throwLockError(() => `Cannot extend lock on resource "${lock.resource}".`, error),
     );
     return nodeify(extendPromise, callback);
   }
@@ -193,9 +194,11 @@ export class Redlock extends ErrorEmitter<"clientError"> {
   }
 }
 
-function throwLockError(message: string, error: unknown): never {
+/** @param describe - Called only if the arguments were valid, because it quotes resources of any size. */
+function throwLockError(describe: () => string, error: unknown): never {
   const { name, code, attempts, message: detail } = error as ExecutionError;
   if (name !== "ExecutionError") throw error;
+  const message = describe();
   // Keep the original library's exact message for `timeout`, because callers match it to detect contention.
   throw new LockError(code === "timeout" ? message : `${message} ${detail}`, attempts.length, code, {
     cause: error,
