@@ -1,5 +1,5 @@
 /** On Upstash, a `SCAN` `COUNT` above this has no effect. Redis, and therefore the gateway, has no such limit. */
-export const UPSTASH_MAX_SCAN_COUNT = 1000;
+const UPSTASH_MAX_SCAN_COUNT = 1000;
 
 const SCAN_COUNT_PATTERN = /(\["SCAN","[^"]*","MATCH","[^"]*","COUNT",")(\d+)/g;
 
