@@ -56,6 +56,8 @@ export const EXCLUDED_SAMPLES: Readonly<Record<string, readonly string[]>> = {
     "examples/one-editor/page/lock-banner.tsx",
     "examples/one-editor/page/main.tsx",
     "examples/one-editor/page/session.ts",
+    "examples/one-editor/page/use-saved-text.ts",
+    "examples/one-editor/page/use-text.ts",
     "examples/one-editor/server/app.ts",
     "browser-tab-watch-locks",
     "react-use-lock",
