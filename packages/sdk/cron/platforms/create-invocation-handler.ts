@@ -3,7 +3,7 @@ import { invalid } from "../../core/errors.ts";
 import { withNamespaceCheck } from "../../core/store/check-namespace-variable.ts";
 import { DEFAULT_NAMESPACE } from "../../core/store/env-vars.ts";
 import type { CronEvent } from "../../runs/client-context.ts";
-import { checkJob, MINUTE_MS } from "../../runs/limits-and-validation.ts";
+import { checkJob } from "../../runs/limits-and-validation.ts";
 import { type CronOptions, createJobContext } from "../job/create-context.ts";
 import type { DeliveryOrigin } from "../job/delivery-origin.ts";
 import type { Outcome } from "../job/delivery-outcome.ts";
@@ -12,7 +12,7 @@ import type { JobContext } from "../job/lock-and-start-separately.ts";
 import { parseRunOptions } from "../job/parse-run-options.ts";
 import type { CronRunOptions } from "../job/run-options.ts";
 import { type AwaitStream, createStreamWaiter } from "./await-returned-stream.ts";
-import { type CronHandlerOptions, pickRunOptions } from "./handler-options.ts";
+import { type CronHandlerOptions, defaultsFor, pickRunOptions } from "./handler-options.ts";
 import {
   abortBeforeLimit,
   type DeliveryStage,
@@ -74,13 +74,7 @@ export function createInvocationHandler(
   // An app that sets either option has chosen its own time limit.
   const hasCustomLimits = userOptions.lockAtMostForMs !== undefined || userOptions.waitMs !== undefined;
   const defaultLimit = defaultLimitMs ? { ms: defaultLimitMs, settingName: "lockAtMostForMs" } : undefined;
-  const defaults = {
-    // Platforms retry a few times at most, so a skipped delivery could be lost.
-    overlap: "queue",
-    whenRunning: "wait",
-    waitMs: MINUTE_MS,
-    ...(userOptions.attempts !== undefined && { backoff: { firstMs: 1000 } }),
-  } as const;
+  const defaults = defaultsFor(userOptions);
   // Validate now, so mistakes don't first surface in an overnight delivery.
   const { schedule } = parseRunOptions(
     { job, ...defaults, ...PLACEHOLDER_RUN_OPTIONS, ...defaultRunOptions, ...userOptions },

@@ -1,7 +1,7 @@
 import { checkKnown } from "../../core/validate-arguments.ts";
 import { COMMON_OPTIONS } from "../../runs/attempt/parse-task-options.ts";
 import type { Backoff } from "../../runs/attempt/task-plan.ts";
-import { checkFunction } from "../../runs/limits-and-validation.ts";
+import { checkFunction, MINUTE_MS } from "../../runs/limits-and-validation.ts";
 import type { CronOptions } from "../job/create-context.ts";
 import { type CronRunOptions, JOB_OPTIONS } from "../job/run-options.ts";
 
@@ -83,6 +83,16 @@ interface PlatformOptions {
   readonly env?: object;
   /** This client's name in the history, 1 to 128 UTF-16 code units. Default: the platform name, such as `vercel`. */
   readonly host?: string;
+}
+
+export function defaultsFor({ attempts }: Pick<CronHandlerOptions, "attempts">): Partial<CronRunOptions> {
+  const defaults = {
+    // Platforms retry a few times at most, so a skipped delivery could be lost.
+    overlap: "queue",
+    whenRunning: "wait",
+    waitMs: MINUTE_MS,
+  } as const;
+  return attempts === undefined ? defaults : { ...defaults, backoff: { firstMs: 1000 } };
 }
 
 /** Returns the options that are meant for `cron.run`. Throws for an unknown option. */
