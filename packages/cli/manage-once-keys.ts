@@ -54,7 +54,11 @@ export function serviceOnceKeys(client: Client): OnceKeys {
     forget: (key, reason, fence) =>
       transport
         .call(
-          { path: "v1/once/forget", body: { ...createForgetRequest(key, fence), reason } },
+          {
+            path: "v1/once/forget",
+            headers: { "idempotency-key": crypto.randomUUID() },
+            body: { ...createForgetRequest(key, fence), reason },
+          },
           {},
           ({ body: { state } }) => (isForgetResult(state) ? state : undefined),
         )

@@ -1,5 +1,5 @@
 import { restStore } from "@holdfast/sdk";
-import { createClient } from "@holdfast/sdk/client";
+import { type Client, createClient } from "@holdfast/sdk/client";
 import { cronCommands } from "@holdfast/sdk/client/cron";
 import { createCron } from "@holdfast/sdk/cron";
 import { createOnce } from "@holdfast/sdk/once";
@@ -87,6 +87,32 @@ test("a repeated force release spares the next holder, and a new one doesn't", a
   expect(await isHeld()).toBe(true);
   await scene.call("DELETE", "/v1/locks/a", { headers: { "idempotency-key": newToken() } });
   expect(await isHeld()).toBe(false);
+});
+
+test("a key that was running can be forgotten later with the same id", async () => {
+  const scene = setUp();
+  const body = { once: "k", id: newToken() };
+  const forget = async () => (await scene.call("POST", "/v1/once/forget", { body })).json.state;
+  expect((await scene.once("k", forget)).result).toBe("running");
+  expect(await forget()).toBe("forgotten");
+});
+
+test.each<[string, (client: Client) => Promise<unknown>]>([
+  ["lock-broken", (client) => client.forceRelease("a")],
+  ["semaphore-resized", (client) => client.semaphore("pool", { permits: 1 }).resize(2)],
+])("%s is audited once if the client's request is sent twice", async (action, act) => {
+  const scene = setUp();
+  await acquire(scene);
+  const client = createClient({
+    url: "https://locks.example",
+    token: OPERATOR_KEY,
+    async fetch(input, init) {
+      await scene.app.request(input as string, init);
+      return scene.app.request(input as string, init);
+    },
+  });
+  await act(client);
+  expect((await scene.actions()).filter((audited) => audited === action)).toHaveLength(1);
 });
 
 test("a request that failed can be retried with the same Idempotency-Key", async () => {

@@ -57,7 +57,7 @@ export async function setIfAbsent(
 }
 
 /**
- * Wraps a handler so that a request with the same ID and input gets the first successful response instead of running
+ * Wraps a handler so that a request with the same `Idempotency-Key` and input gets the first successful response instead of running
  * again. The response is stored, so it must not contain secrets.
  *
  * If the record can't be written, the handler runs anyway. Operators must be able to revoke a key when the database is
@@ -69,7 +69,7 @@ export function oncePerRequest<Input extends { readonly body: object | undefined
   return async (c, input) => {
     // Editing the reason before a retry doesn't make it another action.
     const { reason: _, ...body } = (input.body ?? {}) as Record<string, unknown>;
-    const requestId = body.attemptId ?? body.id ?? idempotencyKey(c);
+    const requestId = idempotencyKey(c);
     if (requestId === undefined) return handler(c, input);
     const { service } = c.var;
     const route = c.get("route") ?? c.req.routePath;

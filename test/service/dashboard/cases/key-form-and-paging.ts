@@ -10,6 +10,8 @@ test("the key form explains mistakes, and ignores spaces around a prefix", async
   for (const [prefixes, explanation] of [
     ["invoice:*", "Remove the *"],
     ["invoice:, order:", "own line"],
+    ["invoice: order:", "own line"],
+    ['"invoice:"', "own line"],
   ] as const) {
     await page.getByLabel("Lock name prefixes").fill(prefixes);
     await submit();

@@ -62,7 +62,7 @@ function requestFromForm(form: FormData, tenant: string) {
   } satisfies Record<keyof CreateKeyRequest, unknown>;
 }
 
-/** Names can contain `*` and commas, so guessing what they mean could give the key more names than intended. */
+/** Names can contain `*` and separators, so guessing what they mean could give the key more names than intended. */
 function parsePrefixes(text: string): string[] {
   const prefixes = text
     .split("\n")
@@ -73,8 +73,10 @@ function parsePrefixes(text: string): string[] {
     throw new FormError(
       `Remove the *. It isn't a wildcard, and a prefix already matches every name that starts with it. ${literalHint}`,
     );
-  if (text.includes(","))
-    throw new FormError(`Put each prefix on its own line, without a comma. ${literalHint}`);
+  if (prefixes.some((prefix) => /[,;"'\s]/.test(prefix)))
+    throw new FormError(
+      `Put each prefix on its own line, without a comma, semicolon, space, or quote. ${literalHint}`,
+    );
   if (prefixes.length > MAX_PREFIXES) throw new FormError(`A key can have up to ${MAX_PREFIXES} prefixes.`);
   return prefixes;
 }
