@@ -1,7 +1,7 @@
 import { isResponse, type ShouldStoreResponse, shouldReleaseKey } from "./classify-response.ts";
 import { asRedirectOr404, type ThrownRedirectOr404 } from "./thrown-redirect-or-404.ts";
 
-// Decides whether a `once` function or a job succeeded. See docs/guides/responses.md.
+// Decides whether a `once` function or a job succeeded. See docs/concepts/failures.md.
 //
 // A plain object counts as a failure only if it has no fields of its own, because a row or a report can also have a
 // `statusCode` or an `error`.
