@@ -331,18 +331,12 @@ importers:
 
   examples/recipes:
     dependencies:
-      '@upstash/redis':
-        specifier: 'catalog:'
-        version: 1.39.0
       ai:
         specifier: 7.1.5
         version: 7.1.5(zod@4.6.7)
       holdfast:
         specifier: workspace:*
         version: link:../..
-      hono:
-        specifier: 'catalog:'
-        version: 4.13.19
       zod:
         specifier: 'catalog:'
         version: 4.6.7

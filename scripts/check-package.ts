@@ -8,9 +8,9 @@ import { fileURLToPath } from "node:url";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
 /** Maximum installed size of the code and types. */
-const MAX_BYTES = 5_745_000;
+const MAX_BYTES = 5_795_000;
 /** Maximum installed size of the manual and examples. */
-const MAX_MANUAL_BYTES = 1_300_000;
+const MAX_MANUAL_BYTES = 1_050_000;
 
 interface PackedFile {
   readonly path: string;

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect } from "vitest";
 
-export const ROOT = new URL("../../", import.meta.url);
+const ROOT = new URL("../../", import.meta.url);
 export const readPage = (page: string) => readFileSync(new URL(page, ROOT), "utf8");
 
 /** Asserts that the matches of `pattern` equal `figures` in paragraphs containing `marker`, a link or name. */
