@@ -81,6 +81,9 @@ export class LockError extends HoldfastError {
  * A replacement for `Redlock` from `redlock` 4, supporting promises and callbacks. With one client, callers wait in a
  * FIFO queue. With multiple clients, it requires a majority and retries like the original.
  *
+ * It returns native promises instead of Bluebird's, so replace `disposer` with `try` and `finally`. Namespaces, multiple
+ * resources, and continuing a lock in another process work as in `Redlock` from `holdfast/compat/redlock`.
+ *
  * @example
  * ```ts
  * import Redlock from "holdfast/compat/redlock-4";

@@ -33,7 +33,8 @@ export interface LockCreateConfig {
   readonly id: string;
   /**
    * Locks from `createLocks`, an `@upstash/redis` client, its URL and token, or a store. Pass locks to set a namespace
-   * or `waitUntil`. With an `@upstash/redis` client or a URL, calls reject if `HOLDFAST_NAMESPACE` is set.
+   * or `waitUntil`. With an `@upstash/redis` client or a URL, calls reject if `HOLDFAST_NAMESPACE` is set. To use the
+   * client's middleware, pass `upstashStore(redis)`, which has the same restriction.
    */
   readonly redis: LockSource;
   /** How long the lock is held unless extended. Range: 10 to 86,400,000 ms. Default: 10,000. */
@@ -66,7 +67,8 @@ const RETRY_WINDOW_MS = 4300;
  * A replacement for `Lock` from `@upstash/lock`. It waits in a queue instead of polling, tolerates lost responses, and
  * extends with millisecond precision.
  *
- * As in the original, an instance only tracks its latest `acquire`, so each caller needs its own instance.
+ * As in the original, an instance only tracks its latest `acquire`, so each caller needs its own instance. A shared
+ * instance can fail to release its lock, or release the next caller's.
  *
  * @example
  * ```ts
