@@ -12,7 +12,13 @@ Deno.cron("report", schedule, async () => {
   requireDone(await cron.run({ ...fromDeno("report", schedule), ...options }, report));
 });
 
-/** `signal` aborts if the lease is lost or the run times out, because another run may then start. */
+/**
+ * `signal` aborts if the lease is lost or the run times out, because another run may then start.
+ *
+ * The job's short `ttlMs` covers only five seconds of work that blocks the thread. If you call `once` here, pass the
+ * job's `ttlMs` as both its `ttlMs` and `waitMs`. Otherwise, a run that takes over after a crash can time out waiting
+ * for the interrupted call.
+ */
 async function report({ occurrence, signal }: Run): Promise<void> {
   const response = await fetch(REPORTS_URL, { method: "POST", body: occurrence, signal });
   if (!response.ok) throw new Error(`the report service returned ${response.status}`);

@@ -14,24 +14,19 @@ const samples = await Promise.all(
     "sveltekit-form-action": 30,
     "examples/next/app/buy/page.tsx": 30,
     "examples/next/app/checkout/route.ts": 30,
-    "supabase-create-once": 31,
   }).map(async ([id, days]) => {
     const row = RECIPES[id] as RecipeSpec;
     return { id, days, row, run: await loadRecipe(id, row) };
   }),
 );
 
-onEveryEngine("late duplicates of forms and webhooks", (f) => {
+onEveryEngine("late duplicates of forms", (f) => {
   useNewNamespace(f);
 
   it.each(samples)("$id repeats its work only if the duplicate is over $days days late", async (sample) => {
     vi.stubEnv("SHOP_URL", PROVIDER_URL);
     const work = vi.fn(async () => new Response("1"));
-    const supabase = { from: () => ({ insert: () => ({ throwOnError: work }) }) };
     const app = await startRecipe(sample.run, {
-      modules: {
-        "../_shared/your-code.ts": { supabase, verifiedEvent: (request: Request) => request.json() },
-      },
       globals: { work, fetch: work, console: { ...console, log() {} } },
     });
 

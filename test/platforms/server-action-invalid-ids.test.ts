@@ -40,7 +40,6 @@ it.each([
   ["examples/node-servers/src/express.ts", ALIAS],
   ["examples/node-servers/src/fastify.ts", ALIAS],
   ["examples/node-servers/src/nest.ts", ALIAS],
-  ["supabase-create-once", ""],
 ])("%s returns 400 for the ID '%s'", { timeout: 60_000 }, async (address, id) => {
   const response: RecipeExports = await RECIPES[address]?.call?.(await start(address), new Caller(id));
   expect(response.status ?? response.statusCode).toBe(400);

@@ -1,6 +1,15 @@
 import { env, waitUntil } from "cloudflare:workers";
 import { createLocks, LockTimeoutError } from "holdfast";
 
+// If you adapt this Worker:
+// - `locks.close()` doesn't cancel waiting calls in a Worker, so pass them a `signal`.
+// - `request.signal` doesn't abort in a Worker that runs locally, because it doesn't detect disconnects.
+// - The clock stops during a long computation, so the first database requests after it time out immediately, unless you
+//   await a `fetch` first. With the default `ttlMs`, a call that waits for the lock still recovers from a computation
+//   of up to 30 seconds, provided that any custom `fetch` you give Holdfast honors its abort signal.
+// - Before compatibility date 2026-04-21, an aborted `fetch` rejects with a copy of Holdfast's error that has no `code`.
+//   To detect a lost lock inside your callback, check `lease.signal.aborted`. If you let the copy propagate,
+//   `locks.request` rejects with the original `LockLostError`.
 const locks = createLocks({ env, waitUntil });
 
 interface Env {

@@ -44,6 +44,23 @@ import { handle } from "../your-code.js";
 export const handler: Handler = ({ body }) => answerOnce("webhook", body ?? undefined, () => handle(body ?? ""));
 `;
 
+/** Follows the page's advice for a cron job in a Lambda-style handler. */
+const REMINDERS = `
+import { schedule } from "@netlify/functions";
+import { createCron } from "holdfast/cron";
+import { requireDone } from "holdfast/cron/platforms";
+import { sendReminders } from "../your-code.js";
+
+const cron = createCron();
+const job = { job: "reminders", schedule: "0 9 * * *", timeZone: "UTC", ttlMs: 10_000 };
+
+export const handler = schedule("0 9 * * *", async () => {
+  const work = async () => ({ statusCode: (await sendReminders()).statusCode });
+  const outcome = requireDone(await cron.run({ ...job, whenRunning: "wait", waitMs: 15_000 }, work));
+  return outcome.outcome === "ran" ? outcome.result : { statusCode: 200 };
+});
+`;
+
 /** On Lambda, Holdfast rejects `release: "background"` without a `waitUntil`. */
 const RELEASES_LATER = `
 import { createLocks } from "holdfast";
@@ -118,6 +135,7 @@ beforeAll(async () => {
     ...page,
     "netlify/edge-functions/pay.mts": pay.replace('"/pay"', '"/edge/pay"'),
     "netlify/functions/webhook.ts": WEBHOOK,
+    "netlify/functions/reminders.ts": REMINDERS,
     "netlify/functions/later.mts": RELEASES_LATER,
     "netlify/answer-once.ts": filesOf("aws-lambda")["recipes/answer-once.ts"] ?? "",
     "netlify/your-code.ts": YOUR_CODE,

@@ -26,6 +26,25 @@ export const verifiedEvent = (request: Request): Promise<{ account: string; id: 
 export const sendDigest = (_request: Request) => fetch(url, { method: "POST", body: "digest" });
 `;
 
+/** Follows the page's advice for webhooks. */
+const WEBHOOK = `
+import { createOnce } from "../_shared/holdfast.js";
+import { supabase, verifiedEvent } from "../_shared/your-code.ts";
+
+const once = createOnce();
+
+Deno.serve(async (request) => {
+  const event = await verifiedEvent(request);
+  if (!event) return new Response("Invalid signature.", { status: 401 });
+  if (!event.account || !event.id) return new Response("Missing account or event ID.", { status: 400 });
+  const work = async () => {
+    await supabase.from("payments").insert({ event: event.id }).throwOnError();
+  };
+  await once(\`payments:\${event.account}:\${event.id}\`, work, { keepForMs: 31 * 86_400_000 });
+  return new Response("Received.");
+});
+`;
+
 /** Serves a function on a free port, emulating Supabase's `waitUntil` and printing its pending promise count. */
 const HOST = `
 let pending = 0;
@@ -51,6 +70,7 @@ beforeAll(async () => {
   await project.write({
     ...functions,
     "supabase/functions/_shared/your-code.ts": YOUR_CODE,
+    "supabase/functions/webhook/index.ts": WEBHOOK,
     "host.js": HOST,
   });
   await project.run(DENO, "check", "supabase/functions");
