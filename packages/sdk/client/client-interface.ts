@@ -1,8 +1,11 @@
 import type { Locks } from "../core/index.ts";
 
 /**
- * The `holdfast` lock API, backed by the lock service. It rejects `update` and `transaction`. Any call can also
- * reject with `unauthorized` if the service rejects the token.
+ * The `holdfast` lock API, backed by the lock service. It rejects `update` and `transaction`. Any call can also reject
+ * with `unauthorized` if the service rejects the token.
+ *
+ * To hand over a lease, both clients must authenticate as the same user or API key. A server with the operator key or
+ * the database token should acquire the lock itself instead of adopting a lease.
  */
 export interface Client extends Locks, AsyncDisposable {
   /**

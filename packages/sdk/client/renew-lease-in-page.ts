@@ -13,7 +13,12 @@ import { checkIdleOptions, type IdleOptions, whenIdle } from "./page/user-idle-t
  * `client.request`, `useLock`, and Web Locks renew leases in the same way. `createLocks` in a browser has no worker to
  * renew during a dialog.
  *
- * On release after `idleMs`, `lease.signal` aborts with reason `taken` so the page can stop editing.
+ * The client's worker renews for up to ten minutes of a dialog, or until the access token expires. After a long
+ * `confirm()`, await a network request or a timer before reading `lease.signal`. Otherwise, the page hasn't seen the
+ * worker's renewals yet and gives up the lease.
+ *
+ * On release after `idleMs`, `lease.signal` aborts with reason `taken` so the page can stop editing. To
+ * limit the wait for the lease, use `waitMs`, because a timeout signal keeps counting while a page is prerendered.
  *
  * @throws HoldfastError `invalid-argument` if the options or the lease are invalid.
  * @example

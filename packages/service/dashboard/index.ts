@@ -47,6 +47,9 @@ const CONTENT_TYPES: Readonly<Record<string, string>> = {
  * inline code and framing. Pages are never cached, and assets, whose names are content-hashed, are cached forever. Other
  * paths fall through to your app.
  *
+ * For the example's `ASSETS` binding, set `assets` in `wrangler.jsonc` to
+ * `{ "directory": "node_modules/holdfast/dist/site", "binding": "ASSETS", "html_handling": "none", "run_worker_first": true }`.
+ *
  * @param fetchAsset - Returns the site's files, from static assets on Workers or from the package directory elsewhere.
  * @example
  * ```ts

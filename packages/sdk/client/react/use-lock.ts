@@ -49,6 +49,9 @@ export type UseLock = LockState &
  * Waits for and holds a lock while the component is mounted. Changing the name releases the old lock first. Renewal
  * continues in hidden tabs and during dialogs. A crashed or frozen page blocks the lock for `ttlMs`.
  *
+ * Hiding a parent `<Activity>` releases the lock, and showing it rejoins the queue. `StrictMode` doesn't request the
+ * lock twice, and server rendering never requests it.
+ *
  * @throws HoldfastError `invalid-argument` without a `LocksProvider`, or for an invalid `idleMs` or `onIdle`.
  * @example
  * ```tsx

@@ -22,6 +22,9 @@ const AUTHENTICATED_PATHS = ["/v1/*", "/metrics"];
  * Creates the lock service as a Hono app with all API routes. Serve it standalone, or mount it:
  * `app.route("/", lockService(options))`.
  *
+ * On Workers, the service needs the `enable_request_signal` compatibility flag to detect disconnects. It's on by default
+ * with a `compatibility_date` of 2026-11-17 or later.
+ *
  * @param options - The options, or a function that returns them from the request context. Use a function on Workers,
  * where bindings arrive with each request. Requests with equal options share service state.
  * @throws Problem `misconfigured` if the options are invalid. If `options` is a function, each request returns this

@@ -5,25 +5,47 @@ import { isPrivateHost } from "./private-addresses.ts";
 
 /** Configures which problems trigger alerts and where they're sent. Requests can't change these deployment settings. */
 export interface AlertsOptions {
-  /** Where alerts are sent. */
+  /**
+   * Where alerts are sent. A failed delivery is logged as `trouble` and retried a minute later. While the database is
+   * full or read-only, every delivery fails, even if the webhook is reachable.
+   */
   readonly webhooks: readonly AlertWebhook[];
   /** The dashboard's URL, such as `https://locks.example.com`, for links in alerts. */
   readonly dashboardUrl: string;
-  /** Alerts when a lock is held this long, in ms. Range: 1 minute to 30 days. Default: 1 hour. `false` disables it. */
+  /**
+   * Alerts when a lock is held this long, in ms, and resolves when no holder exceeds it. Leader election locks trigger
+   * alerts only on a quorum. Range: 1 minute to 30 days. Default: 1 hour. `false` disables it.
+   *
+   * For a shared lock, the oldest holder counts. The service inspects each tenant's 50 locks with the most holders, and
+   * up to 100 holders per lock. If there are more, it reports the result as incomplete.
+   */
   readonly heldMs?: number | false;
-  /** Alerts when a lock's first waiter has waited this long, in ms. Default: 5 minutes. `false` disables it. */
+  /**
+   * Alerts when a lock's first live waiter has waited this long, in ms, and resolves when the wait drops below half of
+   * it. It ignores leader elections, and doesn't work on a quorum. Default: 5 minutes. `false` disables it.
+   */
   readonly waitedMs?: number | false;
-  /** Alerts on expired or lost leases and force-released locks. Default: true. */
+  /**
+   * Alerts on expired or lost leases and force-released locks. Requires the history. These alerts never resolve, and
+   * are dropped if they can't be delivered within 30 minutes. Default: true.
+   */
   readonly losses?: boolean;
-  /** Alerts on overdue jobs. Default: true. */
+  /**
+   * Alerts when a job was due, hasn't succeeded, and isn't running, or when a run with no `lockAtMostForMs` has taken
+   * over an hour. Resolves in the same way as `failed`. Default: true.
+   */
   readonly overdue?: boolean;
-  /** Alerts on jobs whose latest run failed. Default: true. */
+  /**
+   * Alerts when a job has failed or crashed since its last success, and resolves when it has succeeded and has no new
+   * problem. A crash counts until a run that started later succeeds. With `overlap: "allow"`, only crashes in the job's
+   * latest 200 runs count. Default: true.
+   */
   readonly failed?: boolean;
   /** Allows webhooks on private networks or without TLS. Default: false. */
   readonly allowInside?: boolean;
   /**
    * Resolves a host's IP addresses, if the platform supports it, so hosts with private addresses are also rejected. By
-   * default, only hostnames are checked.
+   * default, only hostnames are checked. `holdfast serve` sets this for you.
    */
   readonly resolve?: (host: string) => Promise<readonly string[]>;
 }
@@ -34,11 +56,15 @@ export interface AlertWebhook {
   /**
    * `slack` posts to a Slack-compatible incoming webhook. `signed` posts JSON signed according to Standard Webhooks.
    * Default: `signed`.
+   *
+   * In that JSON, `data.alerts` lists new problems, and `data.resolved` lists resolved ones under their original `id`.
+   * A retry with the same contents has the same `webhook-id`.
    */
   readonly kind?: "slack" | "signed";
   /**
    * The secret for `signed`: `whsec_` followed by 24 to 64 random bytes in base64, per Standard Webhooks. Any other
    * string of at least 24 characters also works. If a receiver always decodes secrets, give it that string in base64.
+   * To generate one, run `echo "whsec_$(openssl rand -base64 32)"`.
    */
   readonly secret?: string;
 }

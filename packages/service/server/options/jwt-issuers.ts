@@ -111,7 +111,13 @@ function areUnique(values: readonly string[]): boolean {
   return new Set(values).size === values.length;
 }
 
-/** A trusted JWT issuer and the permissions its tokens grant. */
+/**
+ * A trusted JWT issuer and the permissions its tokens grant.
+ *
+ * A token needs the `iss`, `aud`, `exp`, and `sub` claims, plus its scopes in `scope` or `scopes`. It can be up to
+ * 8,192 characters long, and `sub` can be 1 to 255. Its streams close when it expires. If two issuers might use the
+ * same `sub` for different people, give them different tenants or prefixes.
+ */
 export interface JwtIssuer {
   /** The exact `iss` claim to accept. */
   readonly issuer: string;
@@ -126,7 +132,14 @@ export interface JwtIssuer {
   readonly algorithms: readonly ("HS256" | "ES256" | "RS256")[];
   /** The shared secret for HS256, at least 32 bytes. */
   readonly secret?: string;
-  /** The URL of the public keys for ES256 and RS256. Must use HTTPS, except on localhost. */
+  /**
+   * The URL of the public keys for ES256 and RS256. Must use HTTPS, except on localhost. A token's header can select a
+   * key by `kid`, but never the algorithm or URL.
+   *
+   * Keys are cached for ten minutes. An unknown `kid` triggers a refetch at most every 30 seconds, so publish a new key
+   * before you sign with it. If the keys can't be fetched, the service returns 503 `unavailable` and gives the reason
+   * in a `trouble` event.
+   */
   readonly jwksUrl?: string;
   /** The public keys for ES256 and RS256. */
   readonly jwks?: { readonly keys: readonly Readonly<Record<string, unknown>>[] };

@@ -60,8 +60,9 @@ export interface LockHappened {
 }
 
 /**
- * Emitted when the service fails, usually because of its database. `during` identifies what was affected: a request
- * (which returned 503 or 500), the history (now incomplete), or `alerting` (which is retried).
+ * Emitted when the service fails, usually because of its database. `during` identifies what was affected: a `request`
+ * (which returned 503 or 500), `recording` the history (now incomplete), `following` events for a stream, or `alerting`
+ * (which is retried).
  */
 export interface TroubleEvent extends Partial<Omit<RequestInfo, "at">>, FailureFields {
   readonly type: "trouble";
@@ -81,7 +82,9 @@ const hasFailureEvent = ({ status, code }: { status: number; code?: string | und
   (status >= 500 || ["unauthorized", "forbidden", "rate-limited"].includes(code));
 
 /**
- * Logs one line of JSON per request, lock event, and failure. Service failures go to `console.error`.
+ * Logs one line of JSON per request, lock event, and failure. Service failures go to `console.error`. Each line
+ * is a {@link ServiceEvent} plus its `time` in UTC. A request that's logged as `refused` or `trouble` has no `request`
+ * line.
  *
  * @param write - Writes a line. Default: the console.
  * @example

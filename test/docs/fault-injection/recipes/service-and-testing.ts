@@ -39,7 +39,6 @@ export const excluded: ExcludedSamples = {
     "examples/one-editor/page/use-saved-text.ts",
     "examples/one-editor/page/use-text.ts",
     "examples/one-editor/server/app.ts",
-    "browser-tab-watch-locks",
     "react-use-lock",
     "service-client-semaphore",
     "service-client-keep-in-page",

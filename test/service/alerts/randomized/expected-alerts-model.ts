@@ -1,6 +1,7 @@
 import { MINUTE_MS } from "../service-with-webhook-fixture.ts";
 
-// Models the alerts expected by an observer of every run, hold, and wait, based on docs/reference/service.md.
+// Models the alerts expected by an observer of every run, hold, and wait, based on docs/reference/service.md and
+// the JSDoc of AlertsOptions.
 // Shares no code with the service.
 
 export const HOLD_THRESHOLD_MS = 20 * MINUTE_MS;
