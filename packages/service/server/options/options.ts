@@ -39,6 +39,10 @@ export interface LockServiceOptions {
   /**
    * How long an isolate caches an API key, in milliseconds. A revoked key may keep working in other isolates this long.
    * 0 queries the database on every request. Maximum: 600,000. Default: 30,000.
+   *
+   * A revoked key can't create or revoke keys, even while it's cached, but its open event streams can last another ten
+   * minutes. Each isolate allows ten failed key lookups per second, with bursts of 50. Beyond that, only uncached keys
+   * get 429.
    */
   readonly keyCacheMs?: number;
   /**
@@ -46,6 +50,9 @@ export interface LockServiceOptions {
    * port, and the wildcard also works with `127.0.0.1` and `[::1]`. A page on another origin sends a preflight request
    * before it first uses each URL, and before every read, such as `inspect`. Repeated acquires, renewals, and releases
    * reuse their preflights. Default: none.
+   *
+   * If you remove an origin, also stop issuing tokens to its pages. Browsers cache preflights for up to a day, and
+   * until then, those pages can still acquire locks.
    */
   readonly allowedOrigins?: readonly string[];
   /**
@@ -147,7 +154,17 @@ export function checkNamespaceVariable(
   }
 }
 
-/** Limits for the lock history. */
+/**
+ * Limits for the lock history. The service also keeps the last 10 events for each of the 10,000 most recently used
+ * locks, so one busy lock can't push out the others' history.
+ *
+ * A lease's end is listed before the grant that replaced it. For semaphores, that relies on the service's and
+ * database's clocks agreeing. `GET /v1/events` sends events as they're written, so a grant can arrive first.
+ *
+ * A crashed holder appears as `expired`, at its last known expiration time. That time might miss renewals that another
+ * service instance handled in the last 30 seconds. An event's `heldMs` starts on the database's clock and ends on the
+ * service's, so it includes any clock skew.
+ */
 export interface HistoryOptions {
   /** Approximate number of events kept per tenant. Range: 100 to 1,000,000. Default: 10,000. */
   readonly events?: number;
