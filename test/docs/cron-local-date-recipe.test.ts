@@ -5,7 +5,7 @@ import { nextMinute, sleepUntil } from "../cron/schedule/virtual-time-helpers.ts
 import { onEveryEngine } from "../support/fixture.ts";
 import { compileSample, useNewNamespace } from "./recipe-helpers.ts";
 
-const sample = await compileSample("cron-local-date", { "// Send": "send(); //" });
+const sample = await compileSample("examples/recipes/src/cron/local-date.ts", { "// Send": "send(); //" });
 const isMidnightInBerlin = (time: Date) =>
   time.getUTCHours() >= 22 &&
   time.getUTCMinutes() === 0 &&

@@ -1,16 +1,13 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import * as tasks from "../../examples/next/app/cron/tasks/route.ts";
+import * as digest from "../../examples/recipes/src/cron/fallback-schedule.ts";
 import { cleanUp } from "../../examples/recipes/src/vercel-schedule/clean-up.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { DAY_MS, HOUR_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { sleepUntil } from "../cron/schedule/virtual-time-helpers.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { writePageModules } from "./write-snippet-modules.ts";
 
-// Runs the cron guides' samples for multiple tasks, private functions, and fallback schedules with a fake clock.
-
-const { path } = writePageModules(["docs/concepts/occurrences.md", "docs/guides/cron/vercel.md"]);
-const tasks = await import(path("tasks-route.ts"));
-const digest = await import(path("stand-in-route.ts"));
+// Runs the cron examples for multiple tasks, private functions, and fallback schedules with a fake clock.
 
 const API_URL = "https://api.test";
 const SECRET = "0123456789abcdef";

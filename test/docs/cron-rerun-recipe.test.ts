@@ -5,7 +5,7 @@ import { startRun, throwing } from "../cron/client-helpers.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { loadRecipe } from "./fault-injection/load-recipe.ts";
 
-const sample = await loadRecipe("cron-cloudflare-rerun", {
+const sample = await loadRecipe("examples/cloudflare-worker/src/rerun-job.ts", {
   runs: "in turn",
   call: undefined,
   // The guide says to use the trigger's options.

@@ -7,16 +7,22 @@ import { onEveryEngine } from "../support/fixture.ts";
 import { loadSample, passTime, useNewNamespace } from "./recipe-helpers.ts";
 
 const [MONTHLY, RECOVERY] = ["0 2 1 * *", "*/15 * * * *"];
-const sample = await loadSample("cron-cloudflare-resume", {
-  "// Charge": "await charge(tenant, idempotencyKey); //",
-});
+const sample = await loadSample("examples/cloudflare-worker/src/resume-job.ts");
 
 onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
   const charge = vi.fn<(tenant: string, key: string) => unknown>();
   const chargedTenants = () => charge.mock.calls.map(([tenant]) => tenant);
 
+  async function paymentProvider(
+    _url: string,
+    request: { body: string; headers: { "idempotency-key": string } },
+  ) {
+    await charge(request.body, request.headers["idempotency-key"]);
+    return new Response();
+  }
+
   async function fire(cron: string): Promise<void> {
-    const { default: worker } = await sample({ modules: {}, globals: { charge } });
+    const { default: worker } = await sample({ modules: {}, globals: { fetch: paymentProvider } });
     return worker.scheduled({ cron, scheduledTime: Date.now() }, { ...process.env }, { waitUntil() {} });
   }
 

@@ -7,14 +7,16 @@ import { loadSample, useNewNamespace } from "./recipe-helpers.ts";
 
 // Runs the cron guides' samples when multiple schedules, tenants, or projects fire at the same time.
 
-const firedBySample = await loadSample("occurrences-fired-by", { "// Send": "await work(firedBy); //" });
+const firedBySample = await loadSample("examples/recipes/src/cron/fired-by.ts", {
+  "// Send": "await work(firedBy); //",
+});
 const vercelSample = await loadSample("cron-vercel-route", {
   "return Response": "await work(); return Response",
 });
 const tenantWork = { "// Send": "await work(event.tenant); //" };
 const lambdaSamples = {
-  "a job per tenant": await loadSample("cron-eventbridge-tenants", tenantWork),
-  'one job with overlap: "allow"': await loadSample("cron-eventbridge-tenants", {
+  "a job per tenant": await loadSample("examples/aws-lambda/src/job-per-tenant.ts", tenantWork),
+  'one job with overlap: "allow"': await loadSample("examples/aws-lambda/src/job-per-tenant.ts", {
     ...tenantWork,
     "event.tenant": '"all"',
     "  },\n);": '}, { overlap: "allow" });',

@@ -18,7 +18,7 @@ const FILES = {
   "app/orders/route.ts": sample("idempotency-ordering"),
   "app/cron/reminders/route.ts": sample("cron-vercel-route"),
   "app/cron/after/route.ts": `${sample("cron-vercel-after")}async function sendReminders() {}`,
-  "app/cron/tasks/route.ts": sample("cron-vercel-find-task"),
+  "app/cron/tasks/route.ts": sample("examples/next/app/cron/tasks/route.ts"),
   "app/cron/poll/route.ts": sample("examples/recipes/src/polling/vercel.ts"),
   "app/cron/tested/route.ts": sample("testing-cron-with-vercel-cron"),
   "app/cron/tested/mail.ts": sample("testing-cron-route"),

@@ -1,0 +1,48 @@
+// A monthly job with a second Cron Trigger that reruns its failed and abandoned occurrences of the last 20 hours. The
+// job uses `step`, so a rerun resumes where it stopped.
+//
+// List both triggers in wrangler.jsonc: "crons": ["0 2 1 * *", "*/15 * * * *"]. If you pass a `store` or `namespace` to
+// `cloudflareCron`, pass the same to `createCron`.
+import { createCron } from "holdfast/cron";
+import { cloudflareCron, step } from "holdfast/cron/platforms";
+
+const schedule = "0 2 1 * *";
+
+const billing = cloudflareCron("billing", async (run) => {
+  const failures: unknown[] = [];
+  for (const tenant of ["acme", "globex"])
+    await step(run, `charge:${tenant}`, async ({ idempotencyKey, signal }) => {
+      const request = {
+        method: "POST",
+        headers: { "idempotency-key": idempotencyKey },
+        body: tenant,
+        signal,
+      };
+      const { ok, status } = await fetch("https://payments.example.com/charges", request);
+      if (!ok) throw new Error(`the charge was rejected: ${status}`);
+    }).catch((error) => failures.push(error)); // One tenant's failure mustn't block the others.
+  if (failures.length > 0) throw failures[0];
+});
+
+export default {
+  async scheduled(controller, env, ctx) {
+    if (controller.cron === schedule) return billing(controller, env, ctx);
+    // Keep this period shorter than the time your provider remembers an idempotency key, and at most 1,000 scheduled
+    // times long.
+    const since = new Date(Date.now() - 20 * 3_600_000);
+    const missed = await createCron({ env }).missed("billing", {
+      schedule,
+      dialect: "cloudflare",
+      since,
+      graceMs: 0,
+    });
+    const errors: unknown[] = [];
+    // The filter leaves out times when no run started, which include those before you deployed the job. So if the
+    // database is down when the first trigger fires, rerun that occurrence manually.
+    for (const { scheduledAt } of missed.filter(({ state }) => state !== "never"))
+      await billing({ cron: schedule, scheduledTime: +scheduledAt }, env, ctx).catch((error) =>
+        errors.push(error),
+      );
+    if (errors.length > 0) throw errors[0];
+  },
+} satisfies ExportedHandler<object>;
