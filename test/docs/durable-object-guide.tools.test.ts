@@ -385,7 +385,8 @@ describe("the Durable Object guide", { timeout: 120_000 }, () => {
 
   it("a store with a location-specific binding can acquire a lock", async () => {
     const project = await createProject({
-      ...filesOf("wrangler.jsonc", "src/location.ts"),
+      ...filesOf("wrangler.jsonc"),
+      "src/location.ts": read(`${RECIPES}/location-hint.ts`),
       "src/index.ts": `
         import { createLocks } from "holdfast";
         import { storeInEurope } from "./location.ts";

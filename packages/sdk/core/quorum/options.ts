@@ -10,6 +10,9 @@ export interface QuorumOptions {
   /**
    * Maximum lease duration, including lock-delay except when extending. A longer `ttlMs` is rejected. A node that may
    * have lost leases waits this long before voting. Range: 10 to 86,400,000 ms. Default: 60,000.
+   *
+   * Nodes remember the highest value they've seen. To lower it, delete `<namespace>:member` on every node while no
+   * locks are held, and call `foundQuorum` again.
    */
   readonly maxTtlMs?: number;
   /**

@@ -53,6 +53,17 @@ export interface QuorumStore extends Store {
  * `lockDelayMs`. Its holder frees them when an extension reports the loss, so await `locks.close()` before exiting. If
  * you use plain HTTP, `attemptId`, `adopt`, or `handOver`, release the lost lease once nobody is using it.
  *
+ * The quorum's guarantees have these limits:
+ *
+ * - If a majority loses its data at the same time, tokens resume from the current time or just above the highest
+ *   surviving token, whichever is greater, so they might not increase.
+ * - With `restarts: "durable"`, or a store that doesn't report `run_id`, a restart is detected only if data is missing.
+ * - After a client cancels an acquisition, nodes reject its delayed requests for one minute. A request that arrives
+ *   later, or after a node has lost the cancellation record, blocks the lock on that node for one `ttlMs`.
+ * - Concurrent calls with the same `attemptId` might get different tokens for the same lease.
+ * - Synchronize the nodes' clocks. If one is years ahead, tokens jump to match, and it keeps its records that long.
+ *   Clock readings after the year 2112 are ignored.
+ *
  * @throws HoldfastError `invalid-argument` for invalid stores or options.
  * @example
  * ```ts

@@ -65,7 +65,11 @@ export type Ask = (
 ) => Promise<CommandReply>;
 
 /**
- * Creates a store from a transport.
+ * Creates a store from a transport. Holdfast adds timeouts and error handling, and retries if `send` returns
+ * `{ retry }`.
+ *
+ * To wrap an existing store instead, for example to log its requests, replace its `run` method and keep the other
+ * properties: `{ ...store, run }`.
  *
  * @throws HoldfastError `invalid-argument` for an invalid option.
  */

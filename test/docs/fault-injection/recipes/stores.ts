@@ -42,22 +42,18 @@ export const recipes: Recipes = {
   "stores-upstash-store": serialized(asScript, workInCallback),
   "stores-ioredis-store": serialized(asScript, workInCallback, keepClientOpen),
   "stores-node-redis-store": serialized(asScript, workInCallback, keepClientOpen),
-  "stores-create-store": serialized(({ locks }) => locks.update("42", () => work().then(() => "new")), useTestDatabase, writesLast),
+  "examples/recipes/src/stores/custom-store.ts": serialized(({ locks }) => locks.update("42", () => work().then(() => "new")), useTestDatabase, writesLast),
 };
 
 export const excluded: ExcludedSamples = {
-  "It only shows what a call answers, and snippets.tools.test.ts runs it.": [
-    "on-call-inspect-key",
-    "on-call-on-event",
-  ],
+  "It only shows what a call answers, and snippets.tools.test.ts runs it.": ["on-call-inspect-key"],
   "It sets something up, and has no work of its own.": [
     "durable-object-binding",
     "durable-object-second-worker",
-    "durable-object-location-hint",
+    "examples/recipes/src/durable-object/location-hint.ts",
     "quorum-create-locks",
     "quorum-found-quorum",
     "replication-acks",
-    "service-quorum-nodes",
   ],
   "It needs a Durable Object, and is tested in workerd.": ["examples/recipes/src/durable-object/admin.ts"],
 };
