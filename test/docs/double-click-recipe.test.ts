@@ -1,11 +1,11 @@
 import { expect, it } from "vitest";
 import { idempotent, idempotentRun } from "../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
-import { sourcesAt } from "./fault-injection/code-samples.ts";
+import { read } from "./fault-injection/code-samples.ts";
 
 // The double-click guide's script. http/adapters/double-click-recipe.test.ts also runs it in a browser.
 
-const codeOf = (id: string) => sourcesAt(id)[0]?.code ?? "";
+const script = read("examples/recipes/src/forms/submit-with-fetch.js");
 
 /** Runs the guide's script on a mock page. */
 function openPage(respond?: (request: Request) => Response | Promise<Response>) {
@@ -36,7 +36,7 @@ function openPage(respond?: (request: Request) => Response | Promise<Response>) 
       return response;
     },
   };
-  new Function(...Object.keys(globals), codeOf("double-click-add-event-listener"))(...Object.values(globals));
+  new Function(...Object.keys(globals), script)(...Object.values(globals));
   const fire = async (type: string) => listeners.get(type)?.({ preventDefault() {} });
   return { state, form, output, fire };
 }

@@ -9,7 +9,9 @@ import { loadRecipe } from "./fault-injection/load-recipe.ts";
 
 const load = (id: string, edits: Record<string, string> = {}) =>
   loadRecipe(id, { runs: "once", call: undefined, edits });
-const startBank = await load("sql-transactions", { "length: 20": "length: 0" });
+const startBank = await load("examples/recipes/src/fenced-writes/sqlite-deposit.ts", {
+  "length: 20": "length: 0",
+});
 const startHonoApp = await load("service-hono-timeout", {
   "lockRoute(": "transaction, lockRoute(",
   "return c.json": "await insertOrder(); return c.json",

@@ -3,11 +3,10 @@ import { DAY_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { read } from "./fault-injection/code-samples.ts";
 import { sleep } from "./fault-injection/mock-external-service.ts";
-import { blocksOf } from "./markdown-code-blocks.ts";
 import { compileSample, useNewNamespace } from "./recipe-helpers.ts";
 
-const PAGE = "docs/guides/webhook.md";
-const startConsumer = await compileSample("queue-consumer");
+const EXAMPLE = "examples/cloudflare-worker/src/queue-consumer.ts";
+const startConsumer = await compileSample(EXAMPLE);
 
 onEveryEngine("the queue consumer sample", (f) => {
   useNewNamespace(f);
@@ -38,8 +37,7 @@ onEveryEngine("the queue consumer sample", (f) => {
   });
 
   it("retries for over 30 minutes during an outage and has a dead letter queue", async () => {
-    const config = blocksOf("app", PAGE, read(PAGE)).find(({ note }) => note.endsWith("queues.jsonc"));
-    const [settings] = JSON.parse(`{${config?.code}}`).queues.consumers;
+    const settings = JSON.parse(/"consumers": \[(.*)\]/.exec(read(EXAMPLE))?.[1] ?? "");
     const message = { body: { account: "acme", id: "1", url: "https://work.test" }, retry: vi.fn() };
     f.gateway.faults.inject({ action: "drop-request", times: Number.POSITIVE_INFINITY });
     onTestFinished(() => f.gateway.faults.clear());

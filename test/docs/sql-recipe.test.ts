@@ -2,7 +2,10 @@ import { afterEach, expect, it, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { loadRecipe } from "./fault-injection/load-recipe.ts";
 
-const startBank = await loadRecipe("sql-transactions", { runs: "in turn", call: undefined });
+const startBank = await loadRecipe("examples/recipes/src/fenced-writes/sqlite-deposit.ts", {
+  runs: "in turn",
+  call: undefined,
+});
 
 /** The size of each type in PostgreSQL and MySQL. SQLite stores 64 bits in either, so it can't show an overflow. */
 const BITS: Record<string, number> = { INTEGER: 32, BIGINT: 64 };

@@ -67,7 +67,7 @@ onEveryEngine("the guides' update and transaction samples", (f) => {
 
   it.each([
     ["update", "addToCart", [undefined, "book"]],
-    ["update", "mayExport", [undefined]],
+    ["quota/may-export.ts", "mayExport", [undefined]],
     ["checkout/slots.ts", "free", [undefined, "ada"]],
     ["checkout/slots.ts", "freeAll", [undefined]],
     ["transactions", "transfer", ["ada", undefined, 1]],
@@ -76,6 +76,15 @@ onEveryEngine("the guides' update and transaction samples", (f) => {
     ["migrating/README", "welcome", [undefined]],
   ])("reject a missing ID (guide %s, function %s)", async (guide, name, args) => {
     await expect((await load(guide, name))(...args)).rejects.toThrow("required");
+  });
+
+  it("allow a user two exports, and then none", async () => {
+    const [mayExport, user] = [await load("quota/may-export.ts", "mayExport"), f.name()];
+    expect([await mayExport(user), await mayExport(user), await mayExport(user)]).toEqual([
+      true,
+      true,
+      false,
+    ]);
   });
 
   it("never credit a payment twice, no matter where the Redis script is interrupted", async () => {

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
 import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { createLocks, type Locks, restStore } from "../../packages/sdk/core/index.ts";
+import { read } from "../docs/fault-injection/code-samples.ts";
 import { writePageModules } from "../docs/write-snippet-modules.ts";
 import { bundleApp } from "../support/bundle-app.ts";
 import { serve } from "../support/http-server.ts";
@@ -9,7 +10,8 @@ import { startWorkerd } from "../support/workerd.ts";
 
 // Runs the guides' Worker modules verbatim, using workerd's own queues and Workflows.
 
-const { write } = writePageModules(["docs/guides/webhook.md", "docs/guides/workflow-lock.md"]);
+const { write } = writePageModules(["docs/guides/workflow-lock.md"]);
+write("consumer.ts", read("examples/cloudflare-worker/src/queue-consumer.ts"));
 const TOKEN = "test-token";
 const PATIENCE = { timeout: 30_000, interval: 50 };
 

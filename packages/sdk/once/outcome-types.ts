@@ -12,8 +12,10 @@ export type OnceOutcome<T> = {
    * their `toJSON()` value or their fields.
    *
    * The entire result can also be a `Response`. Its body is read before the call resolves, and each call gets its own
-   * response. Only the call that ran the function gets `Set-Cookie`. A `text/event-stream` isn't stored. On
-   * Cloudflare Workers, a response that uses `encodeBody: "manual"` can't be replayed.
+   * response, with the same status, body, and headers, apart from transport headers such as `Content-Length`. Only the
+   * call that ran the function gets `Set-Cookie`, or cookies that frameworks copy into other headers. A
+   * `text/event-stream` isn't stored. On Cloudflare Workers, a response that uses `encodeBody: "manual"` can't be
+   * replayed.
    */
   readonly result: T;
   /**

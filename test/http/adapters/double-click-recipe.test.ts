@@ -1,22 +1,16 @@
-import { readFileSync } from "node:fs";
 import { Hono } from "hono";
 import { expect, it } from "vitest";
 import { idempotent } from "../../../packages/sdk/http/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
-import { blocksOf } from "../../docs/markdown-code-blocks.ts";
+import { read } from "../../docs/fault-injection/code-samples.ts";
 import { startChromium } from "../../support/chromium.ts";
 import { gate } from "../../support/event-order.ts";
 import { serveApp } from "../payment-app.ts";
 
-const GUIDE = "docs/guides/double-click.md";
+const script = read("examples/recipes/src/forms/submit-with-fetch.js");
 
 it("the double-click guide's fetch script places one order per double click and hides the form until reload", async () => {
-  const [script] = blocksOf(
-    "app",
-    GUIDE,
-    readFileSync(new URL(`../../../${GUIDE}`, import.meta.url), "utf8"),
-  );
-  const html = `<form><input name="item"><button>Buy</button></form><output></output><script>${script?.code}</script>`;
+  const html = `<form><input name="item"><button>Buy</button></form><output></output><script>${script}</script>`;
   const bothArrived = gate();
   const counts = { requests: 0, answers: 0, orders: 0 };
   async function placeOrder(_: Request): Promise<Response> {

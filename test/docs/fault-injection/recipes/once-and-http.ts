@@ -7,7 +7,6 @@ import {
   callAckFirstWebhook,
   callHonoApp,
   callServerAction,
-  callWorker,
   deliverQueueBatch,
   post,
   postForm,
@@ -71,10 +70,9 @@ export const recipes: Recipes = {
   "idempotency-ordering": once(post, insertWorkBefore('console.log("ordering"'), signInAsAnn('request.headers.get("authorization")'), neverRetries),
   [`${EXAMPLES}/idempotency/sqlite-orders.ts`]: once(post, sqliteSetup, insertWorkBefore('db.exec("BEGIN")')),
   "idempotency-tenant-scope": once(post, edit("authenticate(request)", '{ tenantId: "acme", userId: "ann" }'), neverRetries),
-  "idempotency-execution-context": once(callWorker, neverRetries),
   "idempotency-scoped-key": once(post),
   "once-charge-order": once((app, { id }) => app.chargeOrder(id), workInAsyncBlock),
-  "queue-consumer": once(withAccount(deliverQueueBatch), requiresId),
+  "examples/cloudflare-worker/src/queue-consumer.ts": once(withAccount(deliverQueueBatch), requiresId),
   "token-refresh-call-api": once((app, { id }) => app.accessToken(createOnce(), id, refresh), tokenLifetime),
   [`${EXAMPLES}/tokens/cookie-session.ts`]: once((app, { id }) => app.refreshSession(createOnce(), id, work), requiresId, shortDedupe),
   [`${EXAMPLES}/tokens/rotation.ts`]: once(({ tokens }) => tokens.accessToken("ann", refresh), writesLast, rotationSetup, tokenLifetime, singleId),
@@ -88,7 +86,4 @@ export const recipes: Recipes = {
 
 export const excluded: ExcludedSamples = {
   "It sets something up, and has no work of its own.": ["double-click-page", "double-click-error-page"],
-  "It is for a page, whose failures need a browser: see test/client/browser.": [
-    "double-click-add-event-listener",
-  ],
 };
