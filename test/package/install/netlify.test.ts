@@ -188,7 +188,7 @@ it.each(["digest", "reminders"])(
   "the scheduled %s function runs again after a 500, then only once for concurrent invocations",
   async (job) => {
     backend.failures = 1;
-    expect(await (await call(job)).text()).toMatch(/status 500|returned 500/);
+    expect(await (await call(job)).text()).toMatch(/FailedResponse: .*status(Code)? 500/);
     await avoidOccurrenceChange();
     expect(Math.max(...(await sendConcurrently(() => call(job))))).toBeLessThan(300);
     expect(backend.written).toEqual([job]);
