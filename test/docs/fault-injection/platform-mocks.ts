@@ -106,8 +106,6 @@ export function mockEnvironment(
       "../_shared/holdfast.js": standalone,
       "../_shared/your-code.ts": {
         sendDigest: callProvider,
-        verifiedEvent: (request: Request) => request.json(),
-        supabase: { from: () => ({ insert: () => ({ throwOnError: work }) }) },
       },
     },
     globals: {

@@ -76,7 +76,7 @@ const HEADERS_BY_STATUS: Record<number, Record<string, { description: string; sc
   },
   409: retryAfterHeader("Seconds until the current lease expires. Only set for `held` and `queue-full`."),
   429: retryAfterHeader("Seconds until requests are allowed again."),
-  503: retryAfterHeader("Seconds to wait before retrying. Only set for `unavailable`."),
+  503: retryAfterHeader("Seconds to wait before retrying. Not set for `refused` or `misconfigured`."),
 };
 
 function retryAfterHeader(description: string) {
