@@ -207,6 +207,16 @@ describe("API key permissions for once() keys", () => {
     }, WAIT_OPTIONS);
   });
 
+  it("break --forget sends an Idempotency-Key, so that a proxy's resend is audited once", async () => {
+    const key = service.name();
+    await once()(key, () => 1);
+    const countRecords = async () =>
+      ((await service.gateway.command("KEYS", "*:svc:request:*")) as string[]).length;
+    const before = await countRecords();
+    await cli.run([...FORGET, key], { env: throughService() });
+    expect(await countRecords()).toBe(before + 1);
+  });
+
   it("inspect shows a key's state with only locks:read, but --result exits with code 77", async () => {
     const key = service.name();
     await once()(key, () => "card 4242");

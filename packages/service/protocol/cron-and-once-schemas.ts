@@ -158,7 +158,15 @@ export const forgetResponse = z
   .openapi("TaskForgotten");
 
 export const forgetKeyBody = z
-  .strictObject({ ...forgetBody.shape, reason: z.string().trim().min(1).max(200).optional() })
+  .strictObject({
+    ...forgetBody.shape,
+    id: token
+      .optional()
+      .describe(
+        "A unique ID for this call. Reuse it when retrying. Default: one derived from the Idempotency-Key header, or a random one.",
+      ),
+    reason: z.string().trim().min(1).max(200).optional(),
+  })
   .openapi("ForgetOnceKey");
 
 export const forgetKeyResponse = z

@@ -3,12 +3,14 @@ import { type Client, createClient } from "@holdfast/sdk/client";
 import { cronCommands } from "@holdfast/sdk/client/cron";
 import { createCron } from "@holdfast/sdk/cron";
 import { createOnce } from "@holdfast/sdk/once";
-import { afterEach, expect, test, vi } from "vitest";
+import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import {
+  createExecutionContext,
   expectProblem,
   newToken,
   OPERATOR_KEY,
   recordingClient,
+  send,
   type TestResponse,
   testService,
 } from "../test-service.ts";
@@ -17,6 +19,7 @@ const service = testService();
 afterEach(() => void vi.restoreAllMocks());
 
 const NEW_KEY = { label: "web", scopes: ["locks:read"] };
+const CLIENT_TIMEOUT_MS = 5000;
 const RUN = { job: "report", occurrence: "monday" };
 
 function setUp() {
@@ -103,16 +106,47 @@ test.each<[string, (client: Client) => Promise<unknown>]>([
 ])("%s is audited once if the client's request is sent twice", async (action, act) => {
   const scene = setUp();
   await acquire(scene);
+  const backgroundTasks: Promise<unknown>[] = [];
+  const context = createExecutionContext(backgroundTasks);
   const client = createClient({
     url: "https://locks.example",
     token: OPERATOR_KEY,
     async fetch(input, init) {
-      await scene.app.request(input as string, init);
-      return scene.app.request(input as string, init);
+      await scene.app.request(input as string, init, {}, context);
+      return scene.app.request(input as string, init, {}, context);
     },
   });
   await act(client);
+  await Promise.all(backgroundTasks);
   expect((await scene.actions()).filter((audited) => audited === action)).toHaveLength(1);
+});
+
+test("a key can be forgotten again after it has rerun, if the requests have no id", async () => {
+  const scene = setUp();
+  const work = vi.fn();
+  for (let i = 0; i < 3; i++) {
+    await scene.once("k", work);
+    expect((await scene.call("POST", "/v1/once/forget", { body: { once: "k" } })).json.state).toBe(
+      "forgotten",
+    );
+  }
+  expect(work).toHaveBeenCalledTimes(3);
+});
+
+test("a force release responds within the client's timeout while reads of the history hang", async () => {
+  const scene = setUp();
+  await acquire(scene);
+  const realFetch = fetch;
+  const recovery = new EventTarget();
+  const recovered = new Promise((resolve) => recovery.addEventListener("end", resolve));
+  vi.spyOn(globalThis, "fetch").mockImplementation(async (input, init) => {
+    if (String(init?.body).includes(":svc:")) await recovered;
+    return realFetch(input, init);
+  });
+  onTestFinished(() => void recovery.dispatchEvent(new Event("end")));
+  let answer: unknown;
+  void send(scene.app, "DELETE", "/v1/locks/a").then(({ json }) => (answer = json));
+  await expect.poll(() => answer, { timeout: CLIENT_TIMEOUT_MS }).toEqual({ broken: true });
 });
 
 test("a request that failed can be retried with the same Idempotency-Key", async () => {

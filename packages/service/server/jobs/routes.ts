@@ -9,6 +9,7 @@ import type { Handlers, ServiceContext } from "../instance/handler-types.ts";
 import { createJobLockInspector } from "../instance/job-lock-inspector.ts";
 import { timeLimits } from "../instance/store-request-limits.ts";
 import { tenantContext } from "../instance/tenant-context.ts";
+import { operationAttemptId } from "../locks/attempt-ids-and-owners.ts";
 import { recordLocksInUse } from "../locks/mark-locks-in-use.ts";
 import { validationProblem } from "../problem-response.ts";
 import { readRecordsForPrincipal } from "./read-task-records.ts";
@@ -40,7 +41,8 @@ export const jobHandlers = {
   },
   forgetKey: async (c, { body: { reason, ...request } }) => {
     checkName(c, taskLock(request));
-    const state = await forgetKey(cronCommands(c), request as ForgetAsk, timeLimits());
+    const id = request.id ?? (await operationAttemptId(c, undefined));
+    const state = await forgetKey(cronCommands(c), { ...request, id } as ForgetAsk, timeLimits());
     if (state === "forgotten")
       recordAuditEntry(c, { action: "once-forgotten", target: taskLock(request), reason });
     return c.json({ state }, 200);

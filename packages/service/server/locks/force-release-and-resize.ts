@@ -1,8 +1,16 @@
+import { systemClock } from "@holdfast/sdk";
 import type { InspectReply } from "@holdfast/sdk/commands";
-import { READ_ONLY_FENCE, type StoreCommands, selectedMaxFence, upToFence } from "@holdfast/sdk/internal";
+import {
+  READ_ONLY_FENCE,
+  raceTimeout,
+  type StoreCommands,
+  selectedMaxFence,
+  upToFence,
+} from "@holdfast/sdk/internal";
 import type { BreakAnswer } from "../../protocol/index.ts";
 import { displayNameFromMetadata } from "../../protocol/shared-types.ts";
 import { recordAuditEntry } from "../accounts/audit-log.ts";
+import { inBackground } from "../background-tasks.ts";
 import { readActors } from "../history/held-leases.ts";
 import { catchUpOnHistory } from "../history/process-events.ts";
 import { type EventInput, recordEvents } from "../history/record-request-events.ts";
@@ -17,6 +25,8 @@ import { connectToLockStore, readHolders } from "./store-connection.ts";
  * doesn't name them.
  */
 const MAX_HOLDER_EVENTS = 100;
+/** After this long, the events name a holder only if its metadata does. */
+const ACTOR_TIMEOUT_MS = 1000;
 
 export const breakLock: Handler<"break"> = async (
   c,
@@ -82,10 +92,12 @@ async function brokenLeaseEvents(
   reason: string | undefined,
 ): Promise<EventInput[]> {
   const context = tenantContext(c);
-  await catchUpOnHistory(context);
-  const findActor = await readActors(context, [name]);
+  const actors = catchUpOnHistory(context).then(() => readActors(context, [name]));
+  inBackground(c)(actors);
+  // A quorum's lock can be released while the history's database hangs, and the client must hear that in time.
+  const findActor = await raceTimeout(systemClock, ACTOR_TIMEOUT_MS, actors, undefined);
   return revokedHolders.map(({ hash, fence, metadata }) => {
-    const holderName = displayNameFromMetadata(metadata) ?? findActor(name, hash);
+    const holderName = displayNameFromMetadata(metadata) ?? findActor?.(name, hash);
     return { type: "broken", name, holder: hash, fence, holderName, reason };
   });
 }
