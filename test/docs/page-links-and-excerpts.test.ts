@@ -76,7 +76,7 @@ it("no page has an empty benchmark results block", () => {
   expect(empty).toEqual([]);
 });
 
-/** These pages ship without the source files, so they mention paths instead of linking to them. */
+/** These pages mention source paths in code font, which the link test doesn't check. */
 const namingSources = ["benchmarks", "glossary", "quorum-tokens", "recipes", "simulation", "testing"].map(
   (page) => `docs/maintainers/${page}.md`,
 );
