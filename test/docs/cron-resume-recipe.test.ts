@@ -7,7 +7,9 @@ import { onEveryEngine } from "../support/fixture.ts";
 import { loadSample, passTime, useNewNamespace } from "./recipe-helpers.ts";
 
 const [MONTHLY, RECOVERY] = ["0 2 1 * *", "*/15 * * * *"];
-const sample = await loadSample("examples/cloudflare-worker/src/resume-job.ts");
+const EXAMPLE = "examples/cloudflare-worker/src/resume-job.ts";
+const sample = await loadSample(EXAMPLE);
+const movedSample = await loadSample(EXAMPLE, { [`= "${MONTHLY}"`]: '= "0 1 1 * *"' });
 
 onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
   const charge = vi.fn<(tenant: string, key: string) => unknown>();
@@ -21,8 +23,8 @@ onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
     return new Response();
   }
 
-  async function fire(cron: string): Promise<void> {
-    const { default: worker } = await sample({ modules: {}, globals: { fetch: paymentProvider } });
+  async function fire(cron: string, deployed = sample): Promise<void> {
+    const { default: worker } = await deployed({ modules: {}, globals: { fetch: paymentProvider } });
     return worker.scheduled({ cron, scheduledTime: Date.now() }, { ...process.env }, { waitUntil() {} });
   }
 
@@ -73,9 +75,24 @@ onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
     expect(charge.mock.calls[2]).toEqual(charge.mock.calls[1]);
   });
 
-  it("doesn't start an occurrence that never ran", async () => {
-    await passTime(15 * MINUTE_MS);
+  it("reports an occurrence that never ran, without starting it", async () => {
     await fire(RECOVERY);
+    await passTime(15 * MINUTE_MS);
+    await expect(fire(RECOVERY)).rejects.toThrow("never started");
     expect(charge).not.toHaveBeenCalled();
+  });
+
+  it("fails if the trigger in wrangler.jsonc isn't the job's schedule", async () => {
+    await expect(fire("0 3 1 * *")).rejects.toThrow("Unexpected trigger");
+    await fire(MONTHLY);
+    expect(chargedTenants()).toEqual(["acme", "globex"]);
+  });
+
+  it("charges nobody again if the schedule moves earlier after a failed run", async () => {
+    charge.mockReturnValueOnce(1).mockImplementationOnce(throwing("declined"));
+    await expect(fire(MONTHLY)).rejects.toThrow("declined");
+    await passTime(15 * MINUTE_MS);
+    await expect(fire(RECOVERY, movedSample)).rejects.toThrow("never started");
+    expect(chargedTenants()).toEqual(["acme", "globex"]);
   });
 });

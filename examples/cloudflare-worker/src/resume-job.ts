@@ -6,6 +6,7 @@ import { createCron } from "holdfast/cron";
 import { cloudflareCron, step } from "holdfast/cron/platforms";
 
 const schedule = "0 2 1 * *";
+const recoverySchedule = "*/15 * * * *";
 // If the job has a namespace, set it here, so that `missed` looks where the job records its runs. If you pass a `store`
 // to `cloudflareCron`, pass the same store to `createCron` in place of `env`.
 const shared: { namespace?: string } = {};
@@ -33,6 +34,7 @@ const billing = cloudflareCron(
 export default {
   async scheduled(controller, env, ctx) {
     if (controller.cron === schedule) return billing(controller, env, ctx);
+    if (controller.cron !== recoverySchedule) throw new Error(`Unexpected trigger: ${controller.cron}`);
     // Keep this period shorter than the time your provider remembers an idempotency key, and at most 1,000 scheduled
     // times long.
     const since = new Date(Date.now() - 20 * 3_600_000);
@@ -40,15 +42,18 @@ export default {
       schedule,
       dialect: "cloudflare",
       since,
-      graceMs: 0,
+      graceMs: 5 * 60_000,
     });
     const errors: unknown[] = [];
-    // The filter leaves out times when no run started, which include those before you deployed the job. So if the
-    // database is down when the first trigger fires, rerun that occurrence manually.
-    for (const { scheduledAt } of missed.filter(({ state }) => state !== "never"))
-      await billing({ cron: schedule, scheduledTime: +scheduledAt }, env, ctx).catch((error) =>
-        errors.push(error),
-      );
+    for (const { occurrence, scheduledAt, state } of missed) {
+      // The database may have been down. But the time may also be from before you deployed this schedule, and running
+      // it could charge twice, so leave the decision to a person.
+      if (state === "never") errors.push(new Error(`Billing never started at ${occurrence}.`));
+      else
+        await billing({ cron: schedule, scheduledTime: +scheduledAt }, env, ctx).catch((error) =>
+          errors.push(error),
+        );
+    }
     if (errors.length > 0) throw errors[0];
   },
 } satisfies ExportedHandler<object>;

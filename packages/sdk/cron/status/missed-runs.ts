@@ -148,7 +148,7 @@ export function findMissedRuns(
   runsByTime: RunsByTime,
 ): readonly Missed[] {
   return [...recordsByTime].flatMap(([scheduledTime, occurrenceRecord]) => {
-    const state = missedState(occurrenceRecord, runsByTime.get(scheduledTime) ?? []);
+    const state = missedState(scheduledTime, occurrenceRecord, runsByTime.get(scheduledTime) ?? []);
     const scheduledAt = new Date(scheduledTime);
     return state ? [{ occurrence: scheduledAt.toISOString(), scheduledAt, state }] : [];
   });
@@ -159,6 +159,7 @@ export function findMissedRuns(
  * only has recent runs.
  */
 function missedState(
+  scheduledTime: number,
   occurrenceRecord: TaskRecord | null,
   runs: readonly RunRecord[],
 ): Missed["state"] | undefined {
@@ -169,7 +170,13 @@ function missedState(
   // `unknown` is a record from a newer version. There's no way to tell whether that run was missed, so don't report it.
   if (runStates.some((state) => state === "succeeded" || state === "running" || state === "unknown"))
     return undefined;
-  return runStates.find((state) => state === "failed" || state === "abandoned") ?? "never";
+  // A run at another time, as under an earlier schedule, has its own steps, so rerunning this one wouldn't resume it.
+  const ownRuns = runs.filter(({ scheduledAt }) => (scheduledAt ?? scheduledTime) === scheduledTime);
+  return (
+    [occurrenceRecord, ...ownRuns]
+      .map((run) => run?.state)
+      .find((state) => state === "failed" || state === "abandoned") ?? "never"
+  );
 }
 
 /**
