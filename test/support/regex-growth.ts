@@ -11,7 +11,7 @@ const COMMON_CHARACTERS = [..." \na0.:"];
 /** A text that has a long run of `repeated` in its middle. */
 export type LongRun = readonly [before: string, repeated: string, after: string];
 
-/** Looks for a text on which the pattern's time grows faster than the text. Finding none isn't a proof. */
+/** Searches for an input that makes the pattern take superlinear time. Finding none isn't a proof. */
 export function findSuperlinearRun(pattern: RegExp): LongRun | undefined {
   const search = (text: string) => text.replace(pattern, "");
   return longRunsFor(pattern).find(

@@ -49,7 +49,7 @@ export function useSavedText(session: Session, id: string, lease: Lease | undefi
       const version = await replace(saved.version).catch(async (error) => {
         if (!isOutdated(error)) throw error;
         checkLease(lease, error);
-        // After a lost response, the newer version is our own. Browsers can also resend a request by themselves.
+        // After a lost response, the newer version is our own. Browsers can also resend a request automatically.
         const latest = await session.readText(id);
         if (latest.text === text) return latest.version;
         if (latest.version === saved.version || !unconfirmed.includes(latest.text)) throw error;

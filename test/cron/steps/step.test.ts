@@ -95,6 +95,16 @@ it("derives idempotencyKey from the namespace, job, occurrence, and name", async
     expect(await keyOf({ [part]: "other" })).not.toBe(await keyOf({}));
 });
 
+it("rejects a name that the attempt has already used, unless that step failed", async () => {
+  const email = vi.fn().mockImplementationOnce(throwing("mail is down"));
+  await newCron().run(TASK, async (run) => {
+    await step(run, "email", email).catch(() => step(run, "email", email));
+    await expect(step(run, "email", email)).rejects.toMatchObject({ code: "invalid-argument" });
+    await step(run, "email:bob", email);
+  });
+  expect(email).toHaveBeenCalledTimes(3);
+});
+
 it("rejects an object that isn't a job's run", async () => {
   await expect(step(TASK as Run, "a", () => {})).rejects.toMatchObject({ code: "invalid-argument" });
 });

@@ -4,7 +4,7 @@ import type { AddressInfo } from "node:net";
 
 /**
  * Starts a proxy that can close the connection after the service has handled a write. Unlike Playwright's routes, this
- * makes Chromium resend the request by itself.
+ * makes Chromium resend the request automatically.
  */
 export async function startLossyProxy(serviceUrl: string) {
   const state = { responsesToLose: 0, lostCount: 0 };

@@ -23,7 +23,14 @@ export async function runJobAttempt<T>(
   endsAt: number,
   previousFailure?: FailedAttempt,
 ): Promise<AttemptResult<T>> {
-  const scope: StepScope = { context, plan, endsAt, runningSteps: new Set(), stepErrors: [] };
+  const scope: StepScope = {
+    context,
+    plan,
+    endsAt,
+    runningSteps: new Set(),
+    stepNames: new Set(),
+    stepErrors: [],
+  };
   const stepScope: WithStepScope = { [STEP_SCOPE]: () => scope };
   const attemptEnd = new AbortController();
 

@@ -15,6 +15,8 @@ export interface StepScope {
   readonly endsAt: number;
   /** The steps that the run must wait for. These never reject. */
   readonly runningSteps: Set<Promise<unknown>>;
+  /** The names of this attempt's running and finished steps. */
+  readonly stepNames: Set<string>;
   /** The errors of the steps that have failed, in order. */
   readonly stepErrors: unknown[];
   /** Set by the attempt's first step. Rejects unless the occurrence's steps belong to this run's source. */

@@ -60,8 +60,8 @@ export interface StepOptions {
  * and pass on only each step's own `signal`.
  *
  * @param run - The run that `cron.run` or a platform wrapper passed to the job.
- * @param name - Identifies the step within its job. In a loop, include the item's ID. The step's `once` key is
- * `job:occurrence:name`, which can have up to 400 UTF-16 code units.
+ * @param name - Identifies the step within its job. In a loop, include the item's ID, because an attempt can reuse a name
+ * only to retry a step that failed. The step's `once` key is `job:occurrence:name`, which can have up to 400 UTF-16 code units.
  * @throws The error that the function threw or returned. If it returned a failed response or `{ data: null, error }`,
  * the error's `cause` has that value as `response`.
  * @throws The reason from `run.signal`, if it aborted before the step started, or the step saw that and returned nothing.
@@ -99,9 +99,15 @@ export async function step<T>(
   const keyNamespace = scope.context.namespace?.current() ?? namespace;
   if (keyNamespace === undefined)
     throw invalid(
-      "with createCronOver, step needs a namespace that's unique to this app and environment, so that its " +
-        'idempotency keys differ from those of other apps: step(run, name, fn, { namespace: "shop-production" }).',
+      "with createCronOver, step needs a namespace that's unique to this app and environment, so that no " +
+        'other app gets the same idempotency keys: step(run, name, fn, { namespace: "shop-production" }).',
     );
+  // Otherwise, a loop that reuses a name would skip every item after the first.
+  if (scope.stepNames.has(name))
+    throw invalid(
+      `this run already has a step named ${JSON.stringify(name)}. In a loop, add the item's ID to the name.`,
+    );
+  scope.stepNames.add(name);
 
   const runStep = async ({ signal, interrupted }: OnceRun): Promise<T> => {
     const idempotencyKey = await deriveIdempotencyKey(keyNamespace, key);
@@ -121,7 +127,10 @@ export async function step<T>(
     runWithinJob(scope, run.signal, key, runStep, keepForMs),
   );
   const settled: Promise<unknown> = pendingOutcome
-    .catch((error: unknown) => scope.stepErrors.push(error))
+    .catch((error: unknown) => {
+      scope.stepNames.delete(name);
+      scope.stepErrors.push(error);
+    })
     .then(() => scope.runningSteps.delete(settled));
   scope.runningSteps.add(settled);
   const outcome = await pendingOutcome;

@@ -10,7 +10,7 @@ export interface ExplorerRequest {
 }
 
 /**
- * Adds an ID to an acquire or admin request, unless the user chose one. The browser may resend the request by itself,
+ * Adds an ID to an acquire or admin request, unless the user chose one. The browser may resend the request automatically,
  * and the service may not notice that Stop closed the connection.
  *
  * @returns How to withdraw the request, if it acquires a lock or creates a key.
