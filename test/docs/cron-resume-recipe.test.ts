@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { createCron } from "../../packages/sdk/cron/index.ts";
 import { DAY_MS, MINUTE_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { throwing } from "../cron/client-helpers.ts";
 import { nextMinute, sleepUntil } from "../cron/schedule/virtual-time-helpers.ts";
@@ -78,7 +79,15 @@ onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
   it("reports an occurrence that never ran, without starting it", async () => {
     await fire(RECOVERY);
     await passTime(15 * MINUTE_MS);
-    await expect(fire(RECOVERY)).rejects.toThrow("never started");
+    await expect(fire(RECOVERY)).rejects.toThrow("No run is recorded");
+    expect(charge).not.toHaveBeenCalled();
+  });
+
+  it("doesn't bill again after a manual run with its own occurrence has failed", async () => {
+    const manualRun = createCron().run({ job: "billing", occurrence: "manual" }, throwing("declined"));
+    await expect(manualRun).rejects.toThrow("declined");
+    await passTime(15 * MINUTE_MS);
+    await expect(fire(RECOVERY)).rejects.toThrow("No run is recorded");
     expect(charge).not.toHaveBeenCalled();
   });
 
@@ -92,7 +101,7 @@ onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
     charge.mockReturnValueOnce(1).mockImplementationOnce(throwing("declined"));
     await expect(fire(MONTHLY)).rejects.toThrow("declined");
     await passTime(15 * MINUTE_MS);
-    await expect(fire(RECOVERY, movedSample)).rejects.toThrow("never started");
+    await expect(fire(RECOVERY, movedSample)).rejects.toThrow("No run is recorded");
     expect(chargedTenants()).toEqual(["acme", "globex"]);
   });
 });

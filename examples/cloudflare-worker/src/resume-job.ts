@@ -38,20 +38,23 @@ export default {
     // Keep this period shorter than the time your provider remembers an idempotency key, and at most 1,000 scheduled
     // times long.
     const since = new Date(Date.now() - 20 * 3_600_000);
-    const missed = await createCron({ env, ...shared }).missed("billing", {
+    const cron = createCron({ env, ...shared });
+    const missed = await cron.missed("billing", {
       schedule,
       dialect: "cloudflare",
       since,
       graceMs: 5 * 60_000,
     });
     const errors: unknown[] = [];
-    for (const { occurrence, scheduledAt, state } of missed) {
-      // The database may have been down. But the time may also be from before you deployed this schedule, and running
-      // it could charge twice, so leave the decision to a person.
-      if (state === "never") errors.push(new Error(`Billing never started at ${occurrence}.`));
-      else
+    for (const { occurrence, scheduledAt } of missed) {
+      // Only resume an occurrence that started. Another may have been billed under an earlier schedule, or manually.
+      if (await cron.look("billing", occurrence))
         await billing({ cron: schedule, scheduledTime: +scheduledAt }, env, ctx).catch((error) =>
           errors.push(error),
+        );
+      else
+        errors.push(
+          new Error(`No run is recorded for ${occurrence}. Check the job's history before you start one.`),
         );
     }
     if (errors.length > 0) throw errors[0];

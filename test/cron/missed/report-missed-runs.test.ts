@@ -235,3 +235,15 @@ onEveryEngine("reporting missed cron runs", (f) => {
     });
   });
 });
+
+it.each([
+  ["failed", "seconds", 23_000],
+  ["never", "an hour", HOUR_MS],
+])("cron.missed reports a time as %s if the failed run was scheduled %s later", async (state, _, laterMs) => {
+  const cron = createCron({ store: memoryStore() });
+  const time = new Date(Math.floor(Date.now() / HOUR_MS - 2) * HOUR_MS);
+  const occurrence = new Date(+time + laterMs);
+  await cron.run({ job: "billing", occurrence, throwOnFailure: false }, throwing("declined"));
+  const missed = await cron.missed("billing", { schedule: `0 ${time.getUTCHours()} * * *`, since: time });
+  expect(missed).toMatchObject([{ scheduledAt: time, state }]);
+});

@@ -5,7 +5,7 @@ import { checkKnown, checkMs } from "../../core/validate-arguments.ts";
 import type { RunsClientContext } from "../../runs/client-context.ts";
 import type { JobHistory, RunRecord, TaskRecord } from "../../runs/commands/task-commands.ts";
 import { TASKS_PER_SCRIPT } from "../../runs/commands/task-reader.ts";
-import { checkJob, DAY_MS, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
+import { checkJob, DAY_MS, MINUTE_MS, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
 import type { ScheduleDialect } from "../schedule/parse-expression.ts";
 import {
   parseSchedule,
@@ -20,7 +20,7 @@ import { omitForgottenTimes } from "./omit-forgotten-times.ts";
 export interface Missed {
   readonly occurrence: string;
   readonly scheduledAt: Date;
-  /** `never` means no run started. */
+  /** `never` means that no run of this time started. */
   readonly state: "never" | "failed" | "abandoned";
 }
 
@@ -171,7 +171,10 @@ function missedState(
   if (runStates.some((state) => state === "succeeded" || state === "running" || state === "unknown"))
     return undefined;
   // A run at another time, as under an earlier schedule, has its own steps, so rerunning this one wouldn't resume it.
-  const ownRuns = runs.filter(({ scheduledAt }) => (scheduledAt ?? scheduledTime) === scheduledTime);
+  // Some platforms report a time that's a few seconds late.
+  const ownRuns = runs.filter(
+    ({ scheduledAt }) => (scheduledAt ?? scheduledTime) - scheduledTime < MINUTE_MS,
+  );
   return (
     [occurrenceRecord, ...ownRuns]
       .map((run) => run?.state)

@@ -122,7 +122,7 @@ export async function step<T>(
     return result;
   };
 
-  scope.sourceCheck ??= claimSteps(scope, run, keepForMs);
+  scope.sourceCheck ??= claimSteps(scope, run, Math.max(keepForMs, scope.plan.params.keepForMs));
   const pendingOutcome = scope.sourceCheck.then(() =>
     runWithinJob(scope, run.signal, key, runStep, keepForMs),
   );
