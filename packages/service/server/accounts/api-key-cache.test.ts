@@ -4,7 +4,7 @@ import { type RecordingClient, recordingClient, testService } from "../test-serv
 import { lookUpKey } from "./api-key-cache.ts";
 
 const service = testService();
-beforeEach(() => void vi.useFakeTimers({ toFake: ["Date"] }));
+beforeEach(() => void vi.useFakeTimers({ toFake: ["Date", "performance"] }));
 afterEach(() => void vi.useRealTimers().restoreAllMocks());
 
 const statusOf = async (instance: RecordingClient, token: string): Promise<number> =>
@@ -38,6 +38,33 @@ test("another instance rejects a revoked API key after 30 seconds, even if the k
   expect(await statusOf(elsewhere, key)).toBe(200);
   vi.advanceTimersByTime(1);
   expect([await statusOf(elsewhere, key), await statusOf(elsewhere, key)]).toEqual([401, 401]);
+});
+
+test("another instance rejects a revoked API key after 30 seconds, even if its clock is set back", async () => {
+  const [here, elsewhere] = twoInstances();
+  const { id, key } = await here.newKey();
+  await statusOf(elsewhere, key);
+  await here.call("DELETE", `/v1/keys/${id}`);
+  vi.setSystemTime(Date.now() - 3_600_000);
+  vi.advanceTimersByTime(30_000);
+  expect(await statusOf(elsewhere, key)).toBe(401);
+});
+
+test("another instance rejects a revoked API key after its machine was suspended for 30 seconds", async () => {
+  const [here, elsewhere] = twoInstances();
+  const { id, key } = await here.newKey();
+  await statusOf(elsewhere, key);
+  await here.call("DELETE", `/v1/keys/${id}`);
+  vi.setSystemTime(Date.now() + 30_000);
+  expect(await statusOf(elsewhere, key)).toBe(401);
+});
+
+test("an instance accepts a valid API key after its clock is set back", async () => {
+  const instance = recordingClient(service.options());
+  const { key } = await instance.newKey();
+  expect(await statusOf(instance, `hf_${"0".repeat(12)}_${"A".repeat(32)}`)).toBe(401);
+  vi.setSystemTime(Date.now() - 3_600_000);
+  expect(await statusOf(instance, key)).toBe(200);
 });
 
 test.each([
