@@ -23,9 +23,9 @@ export interface JobStatus {
   /** If the job is overdue, the first scheduled time with no successful run, or else when its long run started. */
   readonly overdueSince: Date | null;
   /**
-   * The latest run's state, or `missed` if no run started at the latest scheduled time. A successful backfill of an
-   * earlier time doesn't hide a failure. A run whose process was killed becomes `abandoned` once its lock ends. `null`
-   * if unknown.
+   * The latest run's state, or `missed` if no run started at the latest scheduled time. A successful backfill of
+   * another time doesn't hide a failure, even a forced rerun's. A run whose process was killed becomes `abandoned` once
+   * its lock ends. `null` if unknown.
    */
   readonly state: "running" | "succeeded" | "failed" | "abandoned" | "missed" | null;
   /** The occurrence that `state` describes, or `null` if unknown. */
@@ -33,7 +33,7 @@ export interface JobStatus {
   /**
    * The latest error since the last success, even if later runs are in progress, missed, or abandoned. A crash with no
    * other error is reported as "a run was cut off". It's `null` exactly when no run has failed since that success. A
-   * backfill of an earlier time doesn't count as that success. If `state` is `failed`, this is that occurrence's error.
+   * backfill of another time doesn't count as that success. If `state` is `failed`, this is that occurrence's error.
    */
   readonly error: string | null;
 }
@@ -83,16 +83,25 @@ function findDueRun({ runs, now }: JobHistory, lastDueAt: number): RunRecord | u
   );
 }
 
-/** Returns the latest failed or abandoned run that was scheduled later than every successful run. */
+/**
+ * Returns the latest failed or abandoned run that only backfills have succeeded since. Earlier successes don't count,
+ * because a forced rerun can fail for a time that had already succeeded.
+ */
 function findFailureBeforeBackfill(history: JobHistory): RunRecord | undefined {
-  const { runs, now } = history;
-  const successCutoffTime = findSuccessCutoff(history) ?? Number.POSITIVE_INFINITY;
-  return runs.find(
-    (run) =>
-      (run.scheduledAt ?? 0) > successCutoffTime &&
-      hasPlausibleTime(run, now) &&
-      (run.state === "failed" || run.state === "abandoned"),
-  );
+  const successCutoffTime = findSuccessCutoff(history);
+  if (successCutoffTime === undefined) return undefined;
+  const laterSuccessTimes: number[] = [];
+  for (const run of history.runs) {
+    if (!hasPlausibleTime(run, history.now)) continue;
+    const { state, scheduledAt } = run;
+    if (state === "succeeded") laterSuccessTimes.push(effectiveRunTime(run));
+    if (scheduledAt === null || (state !== "failed" && state !== "abandoned")) continue;
+    const isResolved = laterSuccessTimes.some(
+      (time) => time === scheduledAt || time >= Math.max(scheduledAt, successCutoffTime),
+    );
+    if (!isResolved) return run;
+  }
+  return undefined;
 }
 
 function hasPlausibleTime(run: RunRecord, now: number): boolean {
