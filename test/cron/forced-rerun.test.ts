@@ -79,6 +79,31 @@ onEveryEngine("rerunning a cron occurrence", (f) => {
     });
   });
 
+  it("force rejects another zone's time if the job has only had forced runs", async () => {
+    const { cron } = cronClient(f);
+    const fromBerlin = { job: f.name(), ...NIGHTLY, force: true };
+    const fromNewYork = { ...fromBerlin, timeZone: "America/New_York" };
+    const work = vi.fn();
+    await cron.run({ ...fromBerlin, occurrence: RAN_AT }, work);
+    const invented = { ...fromNewYork, occurrence: "2026-01-02T02:00:00-05:00" };
+    await expect(cron.run(invented, work)).rejects.toMatchObject({ code: "invalid-argument" });
+    expect(work).toHaveBeenCalledOnce();
+    // Running one of Berlin's times from New York doesn't replace the zone.
+    expect(await cron.run({ ...fromNewYork, occurrence: MISSED_AT }, work)).toMatchObject({ outcome: "ran" });
+    await expect(cron.run(invented, work)).rejects.toMatchObject({ code: "invalid-argument" });
+  });
+
+  it("a job keeps its time zone for as long as new times are forced in that zone", async () => {
+    const { cron } = cronClient(f);
+    const options = { job: f.name(), ...NIGHTLY, force: true };
+    const key = `holdfast:{cron:${options.job}}:job`;
+    await cron.run({ ...options, occurrence: MISSED_AT }, () => 1);
+    await f.gateway.command("HSET", key, "kept_until", String(Date.now() + DAY_MS));
+    await cron.run({ ...options, occurrence: RAN_AT }, () => 2);
+    const keptUntil = Number(await f.gateway.command("HGET", key, "kept_until"));
+    expect(keptUntil).toBeGreaterThan(Date.now() + 30 * DAY_MS);
+  });
+
   it("a forced run without a schedule doesn't shorten the TTL of the occurrence's record", async () => {
     const task = { job: f.name(), occurrence: new Date("2026-11-01T00:00:00Z") };
     const { cron } = cronClient(f);

@@ -69,8 +69,9 @@ async function runOccurrence<T>(
   parsedRun: ParsedRunOptions,
   fn: JobFunction<T>,
 ): Promise<TaskRunResult<T>> {
-  if (parsedRun.force)
-    await reopenOccurrence(context, parsedRun, retryOptionsForStart(context, parsedRun.plan));
+  const storesSchedule =
+    !parsedRun.force ||
+    (await reopenOccurrence(context, parsedRun, retryOptionsForStart(context, parsedRun.plan)));
   const storedResult = await findUnnormalizedResult(
     context,
     parsedRun,
@@ -83,6 +84,7 @@ async function runOccurrence<T>(
     reportMissedRuns(context, parsedRun, attemptNumber, previousScheduledAt);
   const plan: TaskPlan & WithRunSource = {
     ...parsedRun.plan,
+    ...(!storesSchedule && { params: { ...parsedRun.plan.params, schedule: null, timeZone: null } }),
     onFirstAttempt: onAttemptStarted,
     [RUN_SOURCE]: parsedRun.origin.source,
   };

@@ -10,6 +10,9 @@ import type { ParsedRunOptions } from "./parse-run-options.ts";
  * Implements `force`. If the occurrence is still running, it isn't reopened, and this delivery handles it as it would
  * without `force`.
  *
+ * @returns Whether the run should store the call's schedule, which it does if that schedule is what made the occurrence
+ * valid. Otherwise, a job with only forced runs would accept every time zone's times. Storing any other schedule would let
+ * the next forced run invent an occurrence.
  * @throws HoldfastError `invalid-argument` unless the occurrence is recorded or scheduled. A new occurrence would have
  * new keys for its steps, so a rerun with a slightly wrong time would repeat them all.
  */
@@ -17,33 +20,29 @@ export async function reopenOccurrence(
   context: RunsClientContext,
   parsedRun: ParsedRunOptions,
   options: RunOptions,
-): Promise<void> {
+): Promise<boolean> {
   const { commands } = context;
-  const { task, unnormalizedTask, plan, fingerprint } = parsedRun;
+  const { task, unnormalizedTask, plan, fingerprint, schedule } = parsedRun;
   if (!commands.reopen)
     throw invalid('"force" needs backend.commands.reopen. Implement that method, or pass a new occurrence.');
   // Check the fingerprint before reopening, because the stored occurrence with this ID may belong to a different
   // schedule.
   const precheckReply = fingerprint === "" ? undefined : await createStartRequests(context, plan).precheck();
   if (precheckReply?.state === "mismatch") throw fingerprintMismatchError(plan);
-  const isKnown =
-    (await commands.reopen({ ...task, force: true }, options)) !== "unknown" ||
-    (await isScheduled(context, parsedRun, options)) ||
-    (await readTaskRecord(context, unnormalizedTask, options)) !== null;
-  if (!isKnown)
-    throw invalid(
-      `force needs an occurrence that's recorded or scheduled, but the job ${JSON.stringify(task.job)} has no ` +
-        `occurrence ${JSON.stringify(task.occurrence)}. Copy one from the job's history, or omit force to start a new one.`,
-    );
-}
-
-async function isScheduled(
-  { commands }: RunsClientContext,
-  { task: { job }, occurrence: { scheduledAt }, schedule }: ParsedRunOptions,
-  options: RunOptions,
-): Promise<boolean> {
-  if (scheduledAt === undefined) return false;
-  // A manual run often has no schedule, or reads it in the time zone of another machine.
-  const storedSchedule = parseStoredSchedule(await commands.history({ job, limit: 1 }, options));
-  return (storedSchedule ?? schedule)?.atOrBefore(scheduledAt) === scheduledAt;
+  if ((await commands.reopen({ ...task, force: true }, options)) !== "unknown") return false;
+  const { scheduledAt } = parsedRun.occurrence;
+  if (scheduledAt !== undefined) {
+    // A manual run often has no schedule, or reads it in the time zone of another machine.
+    const history = await commands.history({ job: task.job, limit: 1 }, options);
+    const storedSchedule = parseStoredSchedule(history);
+    if ((storedSchedule ?? schedule)?.atOrBefore(scheduledAt) === scheduledAt)
+      return (
+        !storedSchedule || (history.schedule === schedule?.text && history.timeZone === schedule.timeZone)
+      );
+  }
+  if (await readTaskRecord(context, unnormalizedTask, options)) return false;
+  throw invalid(
+    `force needs an occurrence that's recorded or scheduled, but the job ${JSON.stringify(task.job)} has no ` +
+      `occurrence ${JSON.stringify(task.occurrence)}. Copy one from the job's history, or omit force to start a new one.`,
+  );
 }

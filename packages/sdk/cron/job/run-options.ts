@@ -59,7 +59,8 @@ export interface CronRunOptions extends CommonOptions {
    * runs it. With the lock service, the key needs `locks:admin`. Default: false.
    *
    * If the job has a stored schedule, the occurrence is checked against that schedule and its time zone, even if the
-   * call passes different ones. A forced run never changes the stored schedule.
+   * call passes different ones. A forced run never replaces the stored schedule. If there's none, forcing a time that
+   * never ran stores the call's schedule.
    */
   readonly force?: boolean;
   /**
