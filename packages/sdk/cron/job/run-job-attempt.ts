@@ -5,6 +5,7 @@ import type { Attempt, AttemptResult, TaskPlan } from "../../runs/attempt/task-p
 import { hasSeenAbort } from "../../runs/attempt/watch-for-early-stop.ts";
 import type { RunsClientContext } from "../../runs/client-context.ts";
 import { isResponse } from "../../runs/results/classify-response.ts";
+import { findThrownSuccess } from "../../runs/results/detect-failure.ts";
 import { encodeResult } from "../../runs/results/serialize-result.ts";
 import { ThrownRedirectOr404 } from "../../runs/results/thrown-redirect-or-404.ts";
 import { awaitResponseBody } from "./await-response-body.ts";
@@ -29,7 +30,7 @@ export async function runJobAttempt<T>(
     endsAt,
     runningSteps: new Set(),
     stepNames: new Set(),
-    stepErrors: [],
+    stepFailures: [],
   };
   const stepScope: WithStepScope = { [STEP_SCOPE]: () => scope };
   const attemptEnd = new AbortController();
@@ -48,6 +49,8 @@ export async function runJobAttempt<T>(
   /** If one of several parallel steps fails, the others are still working, and need the lock and the process. */
   const runWithSteps = (attempt: Attempt): Promise<T> =>
     runToEnd(attempt).catch(async (error: unknown) => {
+      // A thrown redirect is a success, so it needs every step to succeed.
+      if (findThrownSuccess(error)) await awaitSteps(attempt);
       // If a step hangs, report the job's own error instead of the loss that follows.
       const lost = new Promise<void>((resolve) => onAbort(actualLossSignal(startedAttempt.lease), resolve));
       await Promise.race([lost, awaitSteps(attempt).catch(() => {})]);

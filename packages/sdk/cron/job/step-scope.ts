@@ -17,8 +17,8 @@ export interface StepScope {
   readonly runningSteps: Set<Promise<unknown>>;
   /** The names of this attempt's running and finished steps. */
   readonly stepNames: Set<string>;
-  /** The errors of the steps that have failed, in order. */
-  readonly stepErrors: unknown[];
+  /** The steps that have failed, in order. A failure is handled once the job has awaited or caught it. */
+  readonly stepFailures: { readonly error: unknown; isHandled(): boolean }[];
   /** Set by the attempt's first step. Rejects unless the occurrence's steps belong to this run's source. */
   sourceCheck?: Promise<void>;
 }
@@ -31,14 +31,16 @@ export interface WithStepScope {
 /**
  * Waits for a run's steps, including any that start meanwhile.
  *
- * @throws The error of the first one to fail, which the job's function can't report because it has already returned.
+ * @throws The first error that the job's function can't have reported, because it never handled that error or had
+ * already returned.
  * Also throws if the source check failed, because a job that catches each step's error would otherwise succeed.
  */
 export async function awaitSteps(run: object): Promise<void> {
   const scope = (run as WithStepScope)[STEP_SCOPE]?.();
   if (!scope) return;
-  const earlierErrorCount = scope.stepErrors.length;
+  const earlierFailureCount = scope.stepFailures.length;
   while (scope.runningSteps.size > 0) await Promise.all(scope.runningSteps);
   await scope.sourceCheck;
-  if (scope.stepErrors.length > earlierErrorCount) throw scope.stepErrors[earlierErrorCount];
+  const failure = scope.stepFailures.find(({ isHandled }, i) => i >= earlierFailureCount || !isHandled());
+  if (failure) throw failure.error;
 }

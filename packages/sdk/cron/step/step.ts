@@ -12,6 +12,7 @@ import { addSource, RUN_SOURCE, rejectOtherSource } from "../job/run-source.ts";
 import { STEP_SCOPE, type StepScope, type WithStepScope } from "../job/step-scope.ts";
 import { createStepClient } from "./create-step-client.ts";
 import { deriveIdempotencyKey } from "./derive-idempotency-key.ts";
+import { trackStep } from "./track-step.ts";
 
 /** The argument passed to a step's function. */
 export interface StepRun {
@@ -54,6 +55,8 @@ export interface StepOptions {
  * Vercel and Lambda, the first one takes two more to record the run's source.
  *
  * Await every step. If one is still running when the job's other work has ended, the run waits for it, and fails if it fails.
+ * An earlier failure also fails the run if nothing awaited or caught it. The run can't detect one inside an async function
+ * that you didn't await, such as a `forEach` callback.
  *
  * Steps can run in parallel. If one fails, the run waits for the others, so give each step its own timeout. A step counts
  * as unfinished if it returns nothing after any of your code has found `run.signal` aborted. So with parallel steps, check
@@ -77,13 +80,24 @@ export interface StepOptions {
  * });
  * ```
  */
-export async function step<T>(
+export function step<T>(
   run: Run,
   name: string,
   fn: (step: StepRun) => T | Promise<T>,
   options: StepOptions = {},
 ): Promise<T> {
   const scope = (run as WithStepScope | undefined)?.[STEP_SCOPE]?.();
+  const result = runOrReplay(scope, run, name, fn, options);
+  return scope ? trackStep(scope, result) : result;
+}
+
+async function runOrReplay<T>(
+  scope: StepScope | undefined,
+  run: Run,
+  name: string,
+  fn: (step: StepRun) => T | Promise<T>,
+  options: StepOptions,
+): Promise<T> {
   if (!scope || typeof fn !== "function")
     throw invalid(
       "step needs the run that Holdfast passed to the job, a name, and a function: step(run, name, fn).",
@@ -123,17 +137,12 @@ export async function step<T>(
   };
 
   scope.sourceCheck ??= claimSteps(scope, run, Math.max(keepForMs, scope.plan.params.keepForMs));
-  const pendingOutcome = scope.sourceCheck.then(() =>
-    runWithinJob(scope, run.signal, key, runStep, keepForMs),
-  );
-  const settled: Promise<unknown> = pendingOutcome
+  const outcome = await scope.sourceCheck
+    .then(() => runWithinJob(scope, run.signal, key, runStep, keepForMs))
     .catch((error: unknown) => {
       scope.stepNames.delete(name);
-      scope.stepErrors.push(error);
-    })
-    .then(() => scope.runningSteps.delete(settled));
-  scope.runningSteps.add(settled);
-  const outcome = await pendingOutcome;
+      throw error;
+    });
   if (outcome.resultDropped === undefined) return outcome.result;
   console.warn(`holdfast: retries get undefined from the step ${key}, because ${outcome.resultDropped}.`);
   return outcome.outcome === "ran" ? outcome.result : (undefined as T);

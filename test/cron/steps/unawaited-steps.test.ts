@@ -1,0 +1,98 @@
+import { expect, it, vi } from "vitest";
+import { type Run, step } from "../../../packages/sdk/cron/index.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
+import { DECLINED, decline, drop, hang, type Job, pass, recordOf } from "./step-helpers.ts";
+
+const REDIRECT = new Response(null, { status: 303, headers: { location: "/done" } });
+const SUCCEEDED = { state: "succeeded", error: null };
+
+onEveryEngine("a job with a step that it didn't await", () => {
+  const JOBS: [string, (run: Run, charge: () => unknown) => Promise<unknown>][] = [
+    [
+      "before the job's other work ends",
+      async (run, charge) => {
+        drop(step(run, "charge", charge));
+        await pass(1000);
+      },
+    ],
+    [
+      "with only a success handler",
+      async (run, charge) => {
+        drop(step(run, "charge", charge).then(() => "logged"));
+        await pass(1000);
+      },
+    ],
+    [
+      "before the job throws a redirect",
+      async (run, charge) => {
+        drop(step(run, "charge", charge));
+        await pass(1000);
+        throw REDIRECT;
+      },
+    ],
+    [
+      "after the job throws a redirect",
+      (run, charge) => Promise.all([step(run, "charge", charge), Promise.reject(REDIRECT)]),
+    ],
+    [
+      "after another step throws a redirect",
+      async (run, charge) => {
+        drop(step(run, "redirect", () => Promise.reject(REDIRECT)));
+        drop(step(run, "charge", () => pass(1000).then(charge)));
+      },
+    ],
+  ];
+
+  it.each(JOBS)("fails if the step fails %s", async (_, job) => {
+    expect(await recordOf((run) => job(run, decline))).toMatchObject(DECLINED);
+    expect(await recordOf((run) => job(run, () => "ch_1"))).toMatchObject(SUCCEEDED);
+  });
+
+  it("fails if the step never started because its name was taken", async () => {
+    const emailAll = (names: string[]) => async (run: Run) => {
+      for (const name of names) drop(step(run, name, () => "sent"));
+      await pass(1000);
+    };
+    expect(await recordOf(emailAll(["email", "email"]))).toMatchObject({ state: "failed" });
+    expect(await recordOf(emailAll(["email:1", "email:2"]))).toMatchObject(SUCCEEDED);
+  });
+
+  it("doesn't succeed if the step hangs beside a thrown redirect", async () => {
+    const job: Job = (run) => Promise.all([step(run, "charge", hang), Promise.reject(REDIRECT)]);
+    expect(await recordOf(job)).toMatchObject({ state: "abandoned" });
+  });
+
+  it("waits for a step that follows another one's helper function", async () => {
+    const email = vi.fn(() => pass(1000).then(decline));
+    const charge = async (run: Run) => await step(run, "charge", () => pass(1000));
+    const job: Job = async (run) => drop(charge(run).then(() => step(run, "email", email)));
+    expect(await recordOf(job)).toMatchObject(DECLINED);
+  });
+});
+
+onEveryEngine("a job that handles a step's failure", () => {
+  it.each<[string, (charge: Promise<unknown>) => Promise<unknown>]>([
+    [
+      "try and catch",
+      async (charge) => {
+        try {
+          await charge;
+        } catch {}
+      },
+    ],
+    ["catch() after then()", (charge) => charge.then(() => {}).catch(() => {})],
+    ["Promise.allSettled", (charge) => Promise.allSettled([charge])],
+    [
+      "a handler that it adds after the failure",
+      async (charge) => {
+        drop(charge);
+        await pass(1000);
+        await charge.catch(() => {});
+      },
+    ],
+    ["a redirect", (charge) => charge.catch(() => Promise.reject(REDIRECT))],
+  ])("succeeds if it uses %s", async (_, handle) => {
+    const job: Job = async (run) => void (await handle(step(run, "charge", decline)));
+    expect(await recordOf(job)).toMatchObject(SUCCEEDED);
+  });
+});
