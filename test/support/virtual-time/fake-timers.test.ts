@@ -1,4 +1,4 @@
-import { expect, it } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { systemClock } from "../../../packages/sdk/core/clock.ts";
 import { PROPERTY_SEED } from "../property-seed.ts";
 import { startVirtualTime } from "./fake-timers.ts";
@@ -28,3 +28,15 @@ it("the monotonic clock doesn't go backward when virtual time starts", () => {
   stop();
   expect(virtualNow).toBeGreaterThan(realNow);
 });
+
+it.each([0, 60_000])(
+  "the monotonic clock doesn't go backward when timers are cleared after the date moved by %i ms",
+  (ms) => {
+    onTestFinished(startVirtualTime());
+    vi.setSystemTime(Date.now() + ms);
+    setTimeout(() => {}, 1000);
+    const before = systemClock.now();
+    vi.clearAllTimers();
+    expect([systemClock.now(), vi.getTimerCount()]).toEqual([before, 0]);
+  },
+);

@@ -44,7 +44,7 @@ export function startVirtualTime(seed: number = PROPERTY_SEED): () => void {
 }
 
 function installFakes(seed: number): () => void {
-  const { waitFor, waitUntil } = vi;
+  const { clearAllTimers, waitFor, waitUntil } = vi;
   const { timeout } = AbortSignal;
   // The SDK caches random bytes for a second, and every start reuses the same date and seed. Drawing a byte at the real
   // date discards the previous start's cache, which could otherwise give two attempts the same ID.
@@ -56,6 +56,7 @@ function installFakes(seed: number): () => void {
   });
   vi.advanceTimersByTime(MONOTONIC_START_MS);
   vi.setTimerTickMode("nextTimerAsync");
+  vi.clearAllTimers = withMonotonicTime(clearAllTimers);
   // These have their own timers, which would use the system clock.
   vi.waitFor = virtualWaitFor;
   vi.waitUntil = virtualWaitUntil as typeof vi.waitUntil;
@@ -73,10 +74,21 @@ function installFakes(seed: number): () => void {
   });
   return () => {
     vi.useRealTimers();
-    Object.assign(vi, { waitFor, waitUntil });
+    Object.assign(vi, { clearAllTimers, waitFor, waitUntil });
     AbortSignal.timeout = timeout;
     // Deleting the overrides exposes the originals on the prototype.
     for (const name of ["subtle", "getRandomValues"]) Reflect.deleteProperty(crypto, name);
+  };
+}
+
+/** Clearing the timers also rewinds both clocks. The date may jump, but `performance.now()` must never go backward. */
+function withMonotonicTime(clearAllTimers: typeof vi.clearAllTimers): typeof vi.clearAllTimers {
+  return () => {
+    const monotonicMs = performance.now();
+    clearAllTimers();
+    const dateMs = Date.now();
+    vi.advanceTimersByTime(Math.max(monotonicMs - performance.now(), 0));
+    return vi.setSystemTime(dateMs);
   };
 }
 
