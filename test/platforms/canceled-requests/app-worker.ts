@@ -57,7 +57,8 @@ function createHandler(call: Call, waitUntil: Connection["waitUntil"]): ReturnTy
   return call.create({
     store,
     waitUntil,
-    createClient: () => createClient({ url: SERVICE_URL, token: KEY, fetch: reportingFetch, waitUntil }),
+    createClient: (options) =>
+      createClient({ ...options, url: SERVICE_URL, token: KEY, fetch: reportingFetch, waitUntil }),
     work: () => report("working"),
   });
 }

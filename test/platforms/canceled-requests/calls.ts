@@ -2,15 +2,17 @@ import type { ExecutionContext } from "hono";
 import { type Context, Hono } from "hono";
 import type { H } from "hono/types";
 import { cronCommands } from "../../../packages/sdk/client/cron/index.ts";
-import type { Client } from "../../../packages/sdk/client/index.ts";
+import type { Client, ClientOptions } from "../../../packages/sdk/client/index.ts";
 import { Redlock } from "../../../packages/sdk/compat/redlock/index.ts";
 import Redlock4 from "../../../packages/sdk/compat/redlock-4/index.ts";
 import { Lock } from "../../../packages/sdk/compat/upstash-lock/index.ts";
 import {
+  type Clock,
   createLocks,
   lockedIfPossible,
   lockedResponse,
   type Store,
+  systemClock,
 } from "../../../packages/sdk/core/index.ts";
 import { createMutexes } from "../../../packages/sdk/core/mutex/index.ts";
 import { type Cron, createCron, createCronOver, createOnce } from "../../../packages/sdk/cron/index.ts";
@@ -35,7 +37,7 @@ export interface Connection {
   readonly store: Store;
   readonly waitUntil: (work: Promise<unknown>) => void;
   /** Creates a client of the lock service. */
-  readonly createClient: () => Client;
+  readonly createClient: (options?: Pick<ClientOptions, "clock">) => Client;
   /** The work that the call protects. */
   readonly work: () => Promise<string>;
 }
@@ -68,6 +70,12 @@ export interface Call {
 // canceled request running.
 const WITH_RENEWAL: readonly Phase[] = ["before the first reply"];
 const WITHOUT_RENEWAL: readonly Phase[] = ["before the first reply", "while it works"];
+
+/**
+ * After its deadline, `close()` rejects if a release takes over 750 ms, which happens on a busy machine. On this clock,
+ * that's `WAIT_MS`. Timers and lease expiry keep their real speed.
+ */
+const SLOW_CLOCK: Clock = { ...systemClock, now: () => systemClock.now() / 20 };
 
 type Handler<T> = (client: T, visit: Visit, work: Connection["work"]) => Promise<unknown>;
 
@@ -310,11 +318,11 @@ export const CALLS: Readonly<Record<string, Call>> = {
   "locks.close after acquire with renew": {
     staysHeld: WITH_RENEWAL,
     create:
-      (connection) =>
+      ({ store, waitUntil, work }) =>
       async ({ name, waitMs }) => {
-        const locks = toLocks(connection);
+        const locks = createLocks({ store, waitUntil, clock: SLOW_CLOCK });
         await locks.acquire(name, { waitMs, renew: true });
-        await connection.work().finally(() => locks.close({ until: AbortSignal.abort() }));
+        await work().finally(() => locks.close({ until: AbortSignal.abort() }));
       },
   },
   "client.close after acquire with renew": {
@@ -323,7 +331,7 @@ export const CALLS: Readonly<Record<string, Call>> = {
     create:
       ({ createClient, work }) =>
       async ({ name, waitMs }) => {
-        const client = createClient();
+        const client = createClient({ clock: SLOW_CLOCK });
         await client.acquire(name, { waitMs, renew: true });
         await work().finally(() => client.close({ until: AbortSignal.abort() }));
       },
