@@ -1,31 +1,24 @@
 /** @module-tag nightly */
 
-import type { Browser } from "puppeteer-core";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { chromiumPath } from "../../../../scripts/system-packages.ts";
-import type { AppProcess } from "../../../platforms/start-example-apps.ts";
 import { RUNS_ALL_TESTS } from "../../../support/all-tests.ts";
-import { freezeTab, startThrottledChromium, visibilityOf } from "../../../support/puppeteer-browsers.ts";
-import { createUser, runHappyPath, startOneEditor, type Tab } from "./app-driver.ts";
+import { freezeTab, visibilityOf } from "../../../support/puppeteer-browsers.ts";
+import { createUser, runHappyPath, type Tab } from "./app-driver.ts";
+import { useEditorInChromium } from "./chromium-fixture.ts";
 import { startNetwork } from "./network-fault-proxy.ts";
 
 describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))(
   "the example editor in Chromium",
   { timeout: 180_000 },
   () => {
-    let app: AppProcess;
-    let browser: Browser;
-    beforeAll(async () => {
-      browser = await startThrottledChromium();
-      app = await startOneEditor();
-    });
-    afterAll(() => Promise.all([browser?.close(), app?.stop()]));
+    const f = useEditorInChromium();
 
     it("lets two users queue for a document, hand over the lock, and take it over", () =>
-      runHappyPath(browser, app));
+      runHappyPath(f.browser, f.app));
 
     it("tells a user that their other tab is editing, and lets them take over in the new tab", async () => {
-      await using ann = await createUser(browser, app, "Ann");
+      await using ann = await createUser(f.browser, f.app, "Ann");
       const first = await ann.open("press-kit");
       await first.showsStatus("You are editing.");
       const second = await ann.open("press-kit");
@@ -36,7 +29,7 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
     });
 
     it("accepts a save only from the lock holder with the current fencing token", async () => {
-      await using ann = await createUser(browser, app, "Ann");
+      await using ann = await createUser(f.browser, f.app, "Ann");
       const tab = await ann.open("price-list");
       await tab.append(" Really");
       const saved = tab.page.waitForResponse((response) => response.request().method() === "PUT");
@@ -57,8 +50,8 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
     });
 
     it("does not show the previous user's draft or documents after sign-out", async () => {
-      await using ann = await createUser(browser, app, "Ann");
-      await using carol = await createUser(browser, app, "Carol");
+      await using ann = await createUser(f.browser, f.app, "Ann");
+      await using carol = await createUser(f.browser, f.app, "Carol");
       const [tab, carols] = [await ann.open("meeting-notes"), await carol.open()];
       await tab.append(" By Ann");
       tab.page.once("dialog", (dialog) => dialog.dismiss());
@@ -76,8 +69,8 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
     });
 
     it("warns the editing user and shows lock status as Unknown when the network is down", async () => {
-      await using network = await startNetwork(app.url, () => {});
-      await using ann = await createUser(browser, { ...app, url: network.url }, "Ann");
+      await using network = await startNetwork(f.app.url, () => {});
+      await using ann = await createUser(f.browser, { ...f.app, url: network.url }, "Ann");
       const tab = await ann.open("salaries");
       await tab.showsText("", "editable");
       await tab.showsBadge("press-kit", null);
@@ -87,8 +80,8 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
     });
 
     it("keeps the draft if a save fails offline, and shows the failure until a save succeeds", async () => {
-      await using network = await startNetwork(app.url, () => {});
-      await using ann = await createUser(browser, { ...app, url: network.url }, "Ann");
+      await using network = await startNetwork(f.app.url, () => {});
+      await using ann = await createUser(f.browser, { ...f.app, url: network.url }, "Ann");
       const tab = await ann.open("roadmap");
       await tab.append(" Typed offline");
       network.setOnline(false);
@@ -103,8 +96,8 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
     });
 
     it("clears the error from a failed takeover once the user gets the lock", async () => {
-      await using ann = await createUser(browser, app, "Ann");
-      await using bob = await createUser(browser, app, "Bob");
+      await using ann = await createUser(f.browser, f.app, "Ann");
+      await using bob = await createUser(f.browser, f.app, "Bob");
       const bobs = await bob.open("press-kit");
       await bobs.showsStatus("You are editing.");
       const anns = await ann.open("press-kit");
@@ -122,8 +115,8 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
     });
 
     it("keeps locks in hidden tabs, and passes locks from closed, frozen, or offline tabs to waiters", async () => {
-      await using ann = await createUser(browser, app, "Ann");
-      await using bob = await createUser(browser, app, "Bob");
+      await using ann = await createUser(f.browser, f.app, "Ann");
+      await using bob = await createUser(f.browser, f.app, "Bob");
       const ids = ["release-notes", "style-guide", "terms-of-use", "onboarding"];
       const pairs: { editor: Tab; waiter: Tab }[] = [];
       for (const id of ids) {

@@ -1,12 +1,11 @@
 /** @module-tag nightly */
 
-import type { Browser, HTTPRequest, Page } from "puppeteer-core";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import type { HTTPRequest, Page } from "puppeteer-core";
+import { describe, expect, it } from "vitest";
 import { chromiumPath } from "../../../../scripts/system-packages.ts";
-import type { AppProcess } from "../../../platforms/start-example-apps.ts";
 import { RUNS_ALL_TESTS } from "../../../support/all-tests.ts";
-import { startThrottledChromium } from "../../../support/puppeteer-browsers.ts";
-import { createUser, startOneEditor } from "./app-driver.ts";
+import { createUser } from "./app-driver.ts";
+import { useEditorInChromium } from "./chromium-fixture.ts";
 
 const PROXY_PAGE = { contentType: "text/html", body: "<html><body><h1>From the proxy</h1></body></html>" };
 
@@ -32,20 +31,14 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
   "failed saves in the example editor",
   { timeout: 120_000 },
   () => {
-    let app: AppProcess;
-    let browser: Browser;
-    beforeAll(async () => {
-      browser = await startThrottledChromium();
-      app = await startOneEditor();
-    });
-    afterAll(() => Promise.all([browser?.close(), app?.stop()]));
+    const f = useEditorInChromium();
 
     const storedText = async (id: string) =>
-      (await fetch(`${app.url}/api/documents/${id}`, { headers: { "x-demo-user": "Ann" } })).text();
+      (await fetch(`${f.app.url}/api/documents/${id}`, { headers: { "x-demo-user": "Ann" } })).text();
 
     it("stops saying that the user is editing if a save is refused because the lock is gone", async () => {
-      await using ann = await createUser(browser, app, "Ann");
-      await using bob = await createUser(browser, app, "Bob");
+      await using ann = await createUser(f.browser, f.app, "Ann");
+      await using bob = await createUser(f.browser, f.app, "Bob");
       // Without timers or a stream, the refusal is the only way for the page to learn of the loss.
       const anns = await ann.open("roadmap", async (page) => {
         await page.evaluateOnNewDocument(() => {
@@ -71,7 +64,7 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
     });
 
     it('shows "Saved" if the server stored a save whose response was lost', async () => {
-      await using ann = await createUser(browser, app, "Ann");
+      await using ann = await createUser(f.browser, f.app, "Ann");
       const tab = await ann.open("press-kit");
       await tab.append(" One");
       await intercept(tab.page, (request) => (isSave(request) ? loseResponse(request) : undefined));
@@ -82,7 +75,7 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
     });
 
     it("hands over after a save that the browser sent twice", async () => {
-      await using ann = await createUser(browser, app, "Ann");
+      await using ann = await createUser(f.browser, f.app, "Ann");
       const tab = await ann.open("price-list");
       await tab.append(" One");
       await intercept(tab.page, (request) =>
@@ -100,7 +93,7 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
     ])(
       "saves more text without a conflict %s the page polls a save whose response was lost",
       async (when, id) => {
-        await using ann = await createUser(browser, app, "Ann");
+        await using ann = await createUser(f.browser, f.app, "Ann");
         const tab = await ann.open(id);
         await tab.append(" One");
         let saves = 0;
@@ -125,8 +118,8 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
     );
 
     it("shows a conflict if another user saved after a save whose response was lost", async () => {
-      await using ann = await createUser(browser, app, "Ann");
-      await using bob = await createUser(browser, app, "Bob");
+      await using ann = await createUser(f.browser, f.app, "Ann");
+      await using bob = await createUser(f.browser, f.app, "Bob");
       const anns = await ann.open("meeting-notes");
       await anns.append(" By Ann");
       let isOffline = true;
@@ -154,7 +147,7 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
     ])(
       "keeps the draft and shows no HTML if a proxy returns a page with status %i",
       async (status, failure, id) => {
-        await using ann = await createUser(browser, app, "Ann");
+        await using ann = await createUser(f.browser, f.app, "Ann");
         const tab = await ann.open(id);
         await tab.append(" One");
         await intercept(tab.page, (request) =>
@@ -170,7 +163,7 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
     it.each(["/locks/", "/api/lock-token"])(
       "shows no HTML if a proxy rejects requests to %s",
       async (path) => {
-        await using ann = await createUser(browser, app, "Ann");
+        await using ann = await createUser(f.browser, f.app, "Ann");
         const tab = await ann.open("roadmap", (page) =>
           intercept(page, (request) =>
             request.url().includes(path) ? request.respond({ status: 403, ...PROXY_PAGE }) : undefined,
