@@ -1,19 +1,21 @@
-import { onAbort } from "../../core/abort-signals.ts";
+import { raceTimeout } from "../../core/clock.ts";
 import { actualLossSignal } from "../../core/lease/actual-loss-signal.ts";
 import { type FailedAttempt, runAttempt, type StartedAttempt } from "../../runs/attempt/run-attempt.ts";
 import type { Attempt, AttemptResult, TaskPlan } from "../../runs/attempt/task-plan.ts";
 import { hasSeenAbort } from "../../runs/attempt/watch-for-early-stop.ts";
 import type { RunsClientContext } from "../../runs/client-context.ts";
+import { DAY_MS } from "../../runs/limits-and-validation.ts";
 import { isResponse } from "../../runs/results/classify-response.ts";
-import { findThrownSuccess } from "../../runs/results/detect-failure.ts";
+import { findFailure, findThrownSuccess } from "../../runs/results/detect-failure.ts";
 import { encodeResult } from "../../runs/results/serialize-result.ts";
 import { ThrownRedirectOr404 } from "../../runs/results/thrown-redirect-or-404.ts";
 import { awaitResponseBody } from "./await-response-body.ts";
+import type { DeliveryOrigin } from "./delivery-origin.ts";
 import { awaitSteps, STEP_SCOPE, type StepScope, type WithStepScope } from "./step-scope.ts";
 
 interface JobCall<T> {
   readonly context: RunsClientContext;
-  readonly plan: TaskPlan;
+  readonly plan: TaskPlan & Pick<DeliveryOrigin, "maxStepWaitMs">;
   readonly fn: (run: Attempt) => T | Promise<T>;
 }
 
@@ -42,20 +44,33 @@ export async function runJobAttempt<T>(
     // A stream that sees the abort and ends is like a function that sees it and returns nothing.
     const isStream = isResponse(result) || result instanceof ReadableStream;
     const wasCutShort = isStream && !hadSeenAbort && hasSeenAbort(startedAttempt.lease.signal);
-    await awaitSteps(attempt);
     return wasCutShort ? (undefined as T) : result;
   }
 
-  /** If one of several parallel steps fails, the others are still working, and need the lock and the process. */
+  /**
+   * If one of several parallel steps fails, the others are still working, and need the lock and the process. But a job
+   * that has failed must report its own error, and not a step's, or the loss or timeout that follows a hung step.
+   */
+  function finishSteps(attempt: Attempt, hasFailed: boolean): Promise<unknown> {
+    const stepsEnd = awaitSteps(attempt);
+    if (!hasFailed) return stepsEnd;
+    const waitMs = plan.maxStepWaitMs?.() ?? DAY_MS;
+    return raceTimeout(context.clock, waitMs, stepsEnd, actualLossSignal(startedAttempt.lease)).catch(
+      () => {},
+    );
+  }
+
   const runWithSteps = (attempt: Attempt): Promise<T> =>
-    runToEnd(attempt).catch(async (error: unknown) => {
-      // A thrown redirect is a success, so it needs every step to succeed.
-      if (findThrownSuccess(error)) await awaitSteps(attempt);
-      // If a step hangs, report the job's own error instead of the loss that follows.
-      const lost = new Promise<void>((resolve) => onAbort(actualLossSignal(startedAttempt.lease), resolve));
-      await Promise.race([lost, awaitSteps(attempt).catch(() => {})]);
-      throw error;
-    });
+    runToEnd(attempt).then(
+      async (result) => {
+        await finishSteps(attempt, findFailure(result) !== undefined);
+        return result;
+      },
+      async (error: unknown) => {
+        await finishSteps(attempt, !findThrownSuccess(error));
+        throw error;
+      },
+    );
 
   const toStoredResult = (result: unknown) =>
     encodeResult(result instanceof ThrownRedirectOr404 ? undefined : result, plan.maxResultLength);

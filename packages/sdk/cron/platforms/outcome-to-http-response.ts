@@ -1,4 +1,5 @@
 import { HoldfastError } from "../../core/index.ts";
+import { stringifyWithin } from "../../core/stringify-within.ts";
 import { isResponse } from "../../runs/results/classify-response.ts";
 import { FailedResponse } from "../../runs/results/detect-failure.ts";
 import type { Outcome } from "../job/delivery-outcome.ts";
@@ -15,13 +16,16 @@ const SKIP_MESSAGES = {
 const NO_STORE_HEADERS = { "cache-control": "no-store" };
 
 const DEFAULT_RETRY_AFTER_MS = 30_000;
+/** In estimated characters. Serializing much more would block the thread for seconds. */
+const MAX_RESPONSE_RESULT_LENGTH = 2_000_000;
 
 /**
  * Converts an outcome to a response for schedulers that call a URL and retry on errors, such as QStash or Cloud
  * Scheduler. If the platform calls a function instead, use `requireDone`.
  *
  * If your function returned a `Response`, it's used as is. Otherwise, the response is JSON containing the job,
- * occurrence, outcome, and your function's `result`, so verify the caller first. The status is:
+ * occurrence, outcome, and your function's `result`, so verify the caller first. A result is omitted if it isn't
+ * JSON-serializable or is very large (roughly 2 MB of text, or 250,000 values). The status is:
  *
  * - 200: The occurrence succeeded.
  * - 503: This delivery was skipped, but its occurrence hasn't succeeded. Either it's running elsewhere and may still
@@ -78,15 +82,14 @@ export function holdfastErrorResponse(job: string, error: unknown): Response {
   return jsonResponse(code === "unavailable" ? 503 : 500, { job, outcome: "error", code, detail: message });
 }
 
-/** The work is done, so an unserializable result must not cause an error response. */
+/** The work is done, so an unserializable or oversized result must not cause an error response. */
 function toJsonSafeResult(result: unknown): object {
-  try {
-    return JSON.parse(
-      JSON.stringify({ result }, (_, value) => (typeof value === "bigint" ? String(value) : value)),
-    );
-  } catch {
-    return { detail: "the function's result was omitted because it isn't JSON-serializable." };
-  }
+  const { json } = stringifyWithin({ result }, MAX_RESPONSE_RESULT_LENGTH, (value) =>
+    typeof value === "bigint" ? String(value) : value,
+  );
+  return json === undefined
+    ? { detail: "the function's result was omitted because it's too large or isn't JSON-serializable." }
+    : JSON.parse(json);
 }
 
 /**

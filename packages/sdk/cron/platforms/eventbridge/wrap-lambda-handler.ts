@@ -8,6 +8,7 @@ import { awaitSteps } from "../../job/step-scope.ts";
 import { attachRunProperty } from "../attach-run-property.ts";
 import { createInvocationHandler } from "../create-invocation-handler.ts";
 import type { CronHandlerOptions } from "../handler-options.ts";
+import { stopMarginMs } from "../invocation-time-limit.ts";
 import { findJobName, type JobName } from "../job-name.ts";
 import { requireDone, resultIfAny } from "../outcome-to-http-response.ts";
 import { callHandler, type LambdaHandler } from "./call-lambda-handler.ts";
@@ -108,6 +109,9 @@ export function withEventBridge<
     const waitMs = Math.floor(
       Math.min(reportedTimeLimit.ms / 2, msUntilNextRateRun(options.schedule, scheduledAt)),
     );
+    // After the signal aborts, steps get half of the remaining time to stop. The rest is for recording the job's error.
+    const maxStepWaitMs = () =>
+      Math.max(context.getRemainingTimeInMillis() - stopMarginMs(reportedTimeLimit.ms) / 2, 0);
     const backgroundWork: Promise<unknown>[] = [];
     const invocation = {
       client: {
@@ -115,7 +119,7 @@ export function withEventBridge<
         waitUntil: (backgroundPromise: Promise<unknown>) => void backgroundWork.push(backgroundPromise),
       },
       run: { ...platformSettings.run, job: jobName, occurrence, waitMs },
-      origin,
+      origin: { ...origin, maxStepWaitMs },
       reportedTimeLimit,
     };
     try {
@@ -124,10 +128,11 @@ export function withEventBridge<
           const result = await awaitStream(
             await callHandler(handler, event, attachRunProperty(context, run)),
           );
+          if (findFailure(result)) return result;
           await awaitSteps(run);
           // Resolve before the success is recorded, because recording may take longer than Lambda has left. The
           // `finally` block waits for it while there's time.
-          if (!findFailure(result) && !hasStoppedEarly(result, run.signal)) resolve(result);
+          if (!hasStoppedEarly(result, run.signal)) resolve(result);
           return result;
         }).then((outcome) => checkOutcome(outcome, options));
         backgroundWork.push(outcomePromise.then((outcome) => resolve(resultIfAny(outcome)), reject));

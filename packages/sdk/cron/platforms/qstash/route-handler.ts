@@ -2,7 +2,7 @@ import { processEnv, readVariable } from "../../../core/platform-and-env.ts";
 import { DAY_MS, MINUTE_MS } from "../../../runs/limits-and-validation.ts";
 import type { NotInferred } from "../../../runs/no-infer.ts";
 import { isResponse } from "../../../runs/results/classify-response.ts";
-import { FailedResponse } from "../../../runs/results/detect-failure.ts";
+import { FailedResponse, findFailure } from "../../../runs/results/detect-failure.ts";
 import { asRedirectOr404 } from "../../../runs/results/thrown-redirect-or-404.ts";
 import { awaitSteps } from "../../job/step-scope.ts";
 import { attachRunProperty, type WithRun } from "../attach-run-property.ts";
@@ -123,7 +123,7 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
         return awaitStream(pickHandlerResult(returnValue, incomingRequest));
       }).then(async (result) => {
         // QStash gets this response whatever the run's outcome, so a step's failure must replace it.
-        await awaitSteps(run);
+        if (!findFailure(result)) await awaitSteps(run);
         return result;
       });
       return requireSuccess(handlerPromise);

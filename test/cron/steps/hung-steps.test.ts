@@ -1,0 +1,69 @@
+import { afterEach, describe, expect, it, vi } from "vitest";
+import { createCron, createOnce, type Run, step } from "../../../packages/sdk/cron/index.ts";
+import { withEventBridge, withQStash } from "../../../packages/sdk/cron/platforms/index.ts";
+import { MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
+import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
+import { contextFor, RULE_ARN_PREFIX } from "../platforms/eventbridge/invoke-lambda.ts";
+import { DECLINED, decline, drop, hang, type Job, pass, recordOf } from "./step-helpers.ts";
+
+afterEach(() => void vi.restoreAllMocks().unstubAllEnvs());
+
+onEveryEngine("a job that fails while a step is running", () => {
+  const failBeside = (work: () => unknown, fail: () => unknown) => async (run: Run) => {
+    drop(step(run, "slow", work));
+    return fail();
+  };
+  const returnError = () => new Error("declined");
+
+  it("records the error that it returned if the step hangs", async () => {
+    expect(await recordOf(failBeside(hang, returnError))).toMatchObject({ error: DECLINED.error });
+  });
+
+  it("keeps its lock until the step ends if it returned the error", async () => {
+    const record = await recordOf(failBeside(() => pass(5000), returnError));
+    expect(record).toMatchObject({ ...DECLINED, endedAt: Date.now() });
+    expect(Date.now() - (record?.startedAt ?? Number.NaN)).toBeGreaterThanOrEqual(5000);
+  });
+
+  it("records the error that it returned under withQStash if the step hangs", async () => {
+    vi.stubEnv("CRON_SECRET", "secret");
+    vi.spyOn(console, "error").mockImplementation(() => {});
+    const [store, job] = [memoryStore(), failBeside(hang, returnError)];
+    const route = withQStash("billing", ({ run }) => job(run), {
+      store,
+      overlap: "queue",
+      lockAtMostForMs: MINUTE_MS,
+    });
+    await route(new Request("https://app.example/cron", { headers: { authorization: "Bearer secret" } }));
+    expect(await createCron({ store }).history("billing")).toMatchObject([{ error: DECLINED.error }]);
+  });
+
+  describe("on Lambda", () => {
+    async function invoke(job: Job) {
+      const [store, context] = [memoryStore(), contextFor(30_000)];
+      const time = new Date().toISOString();
+      const handler = withEventBridge("billing", (_, { run }) => job(run), { store });
+      await expect(handler({ time, resources: [`${RULE_ARN_PREFIX}billing`] }, context)).rejects.toThrow(
+        "declined",
+      );
+      expect(context.getRemainingTimeInMillis()).toBeGreaterThan(0);
+      const [record] = await createCron({ store }).history("billing");
+      return { record, slowStep: await createOnce({ store }).peek(`billing:${record?.occurrence}:slow`) };
+    }
+
+    it.each([
+      ["threw", decline],
+      ["returned", returnError],
+    ])("reports the error that it %s before the timeout if the step hangs", async (_, fail) => {
+      const { record, slowStep } = await invoke(failBeside(hang, fail));
+      expect(record).toMatchObject(DECLINED);
+      expect(slowStep).toMatchObject({ state: "running" });
+    });
+
+    it("records a step that finishes just after the signal aborts", async () => {
+      const { slowStep } = await invoke(failBeside(() => pass(29_600).then(() => "ch_1"), decline));
+      expect(slowStep).toMatchObject({ result: "ch_1" });
+    });
+  });
+});
