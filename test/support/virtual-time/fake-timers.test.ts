@@ -29,6 +29,17 @@ it("the monotonic clock doesn't go backward when virtual time starts", () => {
   expect(virtualNow).toBeGreaterThan(realNow);
 });
 
+it("the monotonic clock moves ahead and the date starts over when virtual time starts again", () => {
+  const stop = startVirtualTime();
+  const startDate = Date.now();
+  vi.advanceTimersByTime(60_000);
+  const earlierNow = systemClock.now();
+  stop();
+  onTestFinished(startVirtualTime());
+  expect(systemClock.now()).toBeGreaterThan(earlierNow);
+  expect(Date.now()).toBe(startDate);
+});
+
 it.each([0, 60_000])(
   "the monotonic clock doesn't go backward when timers are cleared after the date moved by %i ms",
   (ms) => {

@@ -7,10 +7,13 @@ import { PROPERTY_SEED } from "../property-seed.ts";
 /** An arbitrary date that no test expects to be in the past. */
 const VIRTUAL_START_TIME_MS = Date.UTC(2030, 0, 1);
 /**
- * Keeps `performance.now()` from going backward. Test files share the SDK's module state, so a stall that it recorded in
- * real time would otherwise seem to have happened during a virtual lease.
+ * How far `performance.now()` jumps ahead each time virtual time starts. Test files share module state, such as caches,
+ * buffered bodies, and recorded stalls. What an earlier file left there must look expired, never like the future.
  */
-const MONOTONIC_START_MS = 86_400_000;
+const MONOTONIC_GAP_MS = 86_400_000;
+// `vi.resetModules` loads this module again.
+const LAST_MONOTONIC_MS_KEY = Symbol.for("holdfast.test.last-monotonic-ms");
+const globalScope = globalThis as { [LAST_MONOTONIC_MS_KEY]?: number };
 
 /** Adapts the global clock and timers for the simulation server. */
 export const platformTime: Pick<VirtualTime, "nowMs" | "at" | "entered"> = {
@@ -50,11 +53,13 @@ function installFakes(seed: number): () => void {
   // date discards the previous start's cache, which could otherwise give two attempts the same ID.
   systemClock.randomBytes(1);
   vi.useFakeTimers({
-    now: VIRTUAL_START_TIME_MS - MONOTONIC_START_MS,
+    now: VIRTUAL_START_TIME_MS - MONOTONIC_GAP_MS,
     toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval", "Date", "performance"],
     fakeNodeBuiltins: true,
   });
-  vi.advanceTimersByTime(MONOTONIC_START_MS);
+  vi.advanceTimersByTime(MONOTONIC_GAP_MS);
+  advanceMonotonicClockTo((globalScope[LAST_MONOTONIC_MS_KEY] ?? 0) + MONOTONIC_GAP_MS);
+  const virtualNow = performance.now.bind(performance);
   vi.setTimerTickMode("nextTimerAsync");
   vi.clearAllTimers = withMonotonicTime(clearAllTimers);
   // These have their own timers, which would use the system clock.
@@ -73,6 +78,7 @@ function installFakes(seed: number): () => void {
     },
   });
   return () => {
+    globalScope[LAST_MONOTONIC_MS_KEY] = Math.ceil(virtualNow());
     vi.useRealTimers();
     Object.assign(vi, { clearAllTimers, waitFor, waitUntil });
     AbortSignal.timeout = timeout;
@@ -86,10 +92,16 @@ function withMonotonicTime(clearAllTimers: typeof vi.clearAllTimers): typeof vi.
   return () => {
     const monotonicMs = performance.now();
     clearAllTimers();
-    const dateMs = Date.now();
-    vi.advanceTimersByTime(Math.max(monotonicMs - performance.now(), 0));
-    return vi.setSystemTime(dateMs);
+    advanceMonotonicClockTo(monotonicMs);
+    return vi;
   };
+}
+
+/** Leaves the date unchanged. Call it only when no timers are set, since they would fire. */
+function advanceMonotonicClockTo(monotonicMs: number): void {
+  const dateMs = Date.now();
+  vi.advanceTimersByTime(Math.max(monotonicMs - performance.now(), 0));
+  vi.setSystemTime(dateMs);
 }
 
 /** Pauses virtual time while other threads compute digests and signatures. */
