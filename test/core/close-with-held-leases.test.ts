@@ -56,7 +56,7 @@ onEveryRoute("close()", ({ connect }) => {
       expect(await isHeld()).toBe(true);
       await closed;
       expect(await isHeld()).toBe(false);
-      expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/deadline.*\["a"/));
+      expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/deadline.*: "a"/));
     });
 
     it("releases the lock at once if until has aborted", async () => {
@@ -67,6 +67,13 @@ onEveryRoute("close()", ({ connect }) => {
       expect(Date.now() - startedAt).toBeLessThan(100);
       expect([signal.aborted, await isHeld()]).toEqual([true, false]);
     });
+  });
+
+  it("names three locks and counts the rest if it releases many at the deadline", async () => {
+    const locks = connect();
+    for (const name of "abcde") await locks.acquire(name);
+    await locks.close();
+    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(': "a", "b", "c" and 2 more.'));
   });
 
   it("leaves a lease to its adopter if the holder hands it over while stopping", async () => {

@@ -1,6 +1,6 @@
 import { onAbort } from "../abort-signals.ts";
 import { type Clock, sleep } from "../clock.ts";
-import { HoldfastError } from "../errors.ts";
+import { HoldfastError, summarizeNames } from "../errors.ts";
 import { MAX_RELEASE_WAIT_MS } from "../lease/held-lease.ts";
 import type { LeaseState } from "../lease/lease-state.ts";
 import type { LeaseManager } from "../lease/manager.ts";
@@ -114,7 +114,7 @@ export async function endLeases(
   if (overdueNames.size > 0)
     console.warn(
       `holdfast: close() reached its deadline and released these locks, although their holders may still be working: ` +
-        `${JSON.stringify([...overdueNames])}. Release each lease when its signal aborts, or pass a later "until".`,
+        `${summarizeNames([...overdueNames])}. Release each lease when its signal aborts, or pass a later "until".`,
     );
   // Allow a round trip for the release, even if a callback ran until the deadline.
   return () => Math.max(getCallbackDeadline(), finishedAt + MAX_RELEASE_WAIT_MS);
