@@ -12,6 +12,7 @@ it.each([
   ["useLock metadata", "rendered"],
   ["once results", "refused"],
   ["job results", "ran"],
+  ["job responses", "200 omitted"],
   ["arrays of functions", "ran"],
   ["errors", "rethrown"],
 ])("P12 a process with a 256 MB heap survives oversized %s", { timeout: 60_000 }, async (group, outcome) => {

@@ -7,6 +7,7 @@ import { Redlock } from "../../packages/sdk/compat/redlock/index.ts";
 import Redlock4 from "../../packages/sdk/compat/redlock-4/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
+import { answerFor } from "../../packages/sdk/cron/platforms/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 
@@ -57,6 +58,10 @@ const GROUPS: Record<string, readonly (readonly [string, () => unknown])[]> = {
     return (await once(key, () => result)).result;
   }),
   "job results": forEachValue(async (result) => (await cron.run(newJob(), () => result)).outcome),
+  "job responses": forEachValue(async (result) => {
+    const response = answerFor(await cron.run(newJob(), () => result));
+    return `${response.status} ${(await response.text()).match(/omitted/)}`;
+  }),
   // The array fills most of the heap, so it gets its own process.
   "arrays of functions": [
     ["result", async () => (await cron.run(newJob(), () => new Array(SIZE / 2.5).fill(text))).outcome],

@@ -1,5 +1,6 @@
 import { MAX_METADATA_LENGTH } from "./argument-limits.ts";
 import { invalid } from "./errors.ts";
+import { stringifyWithin } from "./stringify-within.ts";
 
 /** @throws HoldfastError `invalid-argument` unless `value` is an object, and not an array. */
 export function checkObject(value: unknown, optionLabel: string): void {
@@ -52,25 +53,7 @@ const MAX_ESTIMATED_LENGTH = 100_000;
  */
 export function checkMetadata(metadata: unknown): string {
   if (metadata === undefined) return "";
-  let json: string | undefined;
-  let estimatedLength = 0;
-  const count = <T>(value: T): T => {
-    const hasLength = Object(value) instanceof String || Array.isArray(value) || ArrayBuffer.isView(value);
-    estimatedLength += (hasLength && Object(value).length) || 1;
-    if (estimatedLength > MAX_ESTIMATED_LENGTH) throw new RangeError();
-    return value;
-  };
-  try {
-    json = JSON.stringify(count(metadata), (key, value: unknown) => {
-      count(key);
-      // Count binary fields in advance, because a Buffer's `toJSON` copies it into an array before the replacer sees it.
-      if (typeof count(value) === "object")
-        Object.values(value ?? {})
-          .filter(ArrayBuffer.isView)
-          .forEach(count);
-      return value;
-    });
-  } catch {}
+  const { json, estimatedLength } = stringifyWithin(metadata, MAX_ESTIMATED_LENGTH);
   if ((json?.length ?? estimatedLength) > MAX_METADATA_LENGTH)
     throw invalid(
       `metadata must be at most ${MAX_METADATA_LENGTH} characters of JSON${json ? `, not ${json.length}` : ""}.`,
