@@ -59,3 +59,17 @@ it("holdfast run runs an occurrence once through the lock service, and history l
   const { out } = await cli.run(["history", job, "--json"], { env: env() });
   expect(JSON.parse(out).runs).toMatchObject([{ state: "skipped" }, { state: "succeeded" }]);
 });
+
+it.each([
+  ["lock", (name: string) => ["lock", name]],
+  ["run", (name: string) => ["run", "--job", name, "--occurrence", "1"]],
+])("holdfast %s fits its default TTL and grace period to the key's lease limit", async (_, argsFor) => {
+  const key = await service.createKey({ maxTtlMs: 7000 });
+  const options = { env: { ...env(), HOLDFAST_API_KEY: key } };
+  const run = (...flags: string[]) => cli.run([...argsFor(service.name()), ...flags, "--", "true"], options);
+  // The usual 8-second grace period is longer than this lease, so it would stop the command at once.
+  expect(await run()).toMatchObject({ code: 0, err: "" });
+  const rejection = { code: 64, err: expect.stringContaining("at most 7000") };
+  expect(await run("--ttl", "30s")).toMatchObject(rejection);
+  expect(await run("--grace", "8s")).toMatchObject(rejection);
+});

@@ -57,6 +57,15 @@ export async function startService(options: Partial<LockServiceOptions> = {}) {
       });
       return { client, events, network };
     },
+    /** Creates an API key that can acquire and read locks. */
+    async createKey(limits: { readonly maxTtlMs: number }): Promise<string> {
+      const response = await fetch(`${url}/v1/keys`, {
+        method: "POST",
+        headers: { authorization: `Bearer ${KEY}`, "content-type": "application/json" },
+        body: JSON.stringify({ label: "limited", scopes: ["locks:acquire", "locks:read"], ...limits }),
+      });
+      return ((await response.json()) as { key: string }).key;
+    },
     name: () => `client-${++nameCounter}`,
     async [Symbol.asyncDispose]() {
       await Promise.all([...clients].map((client) => client[Symbol.asyncDispose]()));

@@ -8,7 +8,7 @@ import {
   type ReleaseOutcome,
   type Semaphore,
 } from "@holdfast/sdk";
-import { MIN_TTL_MS } from "@holdfast/sdk/internal";
+import { type HeldLease, MIN_TTL_MS } from "@holdfast/sdk/internal";
 import type { Command } from "commander";
 import { listenToSignals } from "../child/signal-listener.ts";
 import { superviseCommand } from "../child/supervise-under-lease.ts";
@@ -27,6 +27,8 @@ import {
 
 export interface LeaseOptions extends ConnectOptions {
   readonly ttlMs: number;
+  /** Whether the lock service's limit may lower `ttlMs`. */
+  readonly isTtlDefault: boolean;
   readonly graceMs?: number;
   readonly shell?: boolean;
 }
@@ -90,8 +92,15 @@ export function lockCommand(parent: Command, cli: CliContext): void {
     // A lease can't outlast `--max-hold`, so shorten the default TTL to fit.
     const ttlCapMs = command.getOptionValueSource("ttlMs") === "default" ? options.maxHoldMs : undefined;
     const ttlMs = Math.min(options.ttlMs, Math.max(ttlCapMs ?? options.ttlMs, MIN_TTL_MS));
-    cli.end(await runUnderLock(name, { ...options, ttlMs }, cli));
+    cli.end(await runUnderLock(name, { ...options, ttlMs, isTtlDefault: usesDefaultTtl(command) }, cli));
   });
+}
+
+/** `--grace` counts as choosing the TTL, because it's checked against the TTL before the lock is acquired. */
+export function usesDefaultTtl(command: Command): boolean {
+  return (
+    command.getOptionValueSource("ttlMs") === "default" && command.getOptionValue("graceMs") === undefined
+  );
 }
 
 function parseWait(text: string): number {
@@ -122,7 +131,8 @@ export function addLeaseOptions(command: Command, helpTextNoun: string): Command
 async function runUnderLock(name: string, options: LockOptions, cli: CliContext): Promise<number> {
   const { shell = false } = options;
   const argv = readChildCommand(cli, shell, `holdfast lock ${JSON.stringify(name)} -- make`);
-  const graceMs = chooseGraceMs(options);
+  // Reject an invalid `--grace` before waiting for the lock.
+  chooseGraceMs(options);
   using signalListener = listenToSignals();
   return await withConnection(
     options,
@@ -140,7 +150,7 @@ async function runUnderLock(name: string, options: LockOptions, cli: CliContext)
         const result = await superviseCommand(
           { argv, shell, env },
           heldLease,
-          graceMs,
+          graceMsForLease(lease, options),
           signalListener,
           "--max-hold",
         );
@@ -164,12 +174,17 @@ const MAX_GRACE_MS = 8000;
  * lease expires, so a longer grace period means an earlier SIGTERM. Without the limit, a single late renewal could stop
  * the command.
  */
-export function chooseGraceMs({ ttlMs, graceMs }: LeaseOptions): number {
+export function chooseGraceMs({ ttlMs, graceMs }: Pick<LeaseOptions, "ttlMs" | "graceMs">): number {
   if (graceMs !== undefined && graceMs > ttlMs / 2)
     throw usageError(
       `--grace must be at most ${formatDuration(ttlMs / 2)} (half of --ttl) so that the command exits before the lock expires.`,
     );
   return graceMs ?? Math.min(Math.floor(ttlMs / 3), MAX_GRACE_MS);
+}
+
+/** Like `chooseGraceMs`, but for the lease's actual TTL, which the lock service's limit may have lowered. */
+export function graceMsForLease(lease: Lease, options: LeaseOptions): number {
+  return chooseGraceMs({ ...options, ttlMs: (lease as HeldLease).leaseState.terms.ttlMs });
 }
 
 /** Releases the lease without throwing, so the CLI exits with the command's code even if the store doesn't respond. */
@@ -202,10 +217,16 @@ async function acquireLock(
   argv: readonly string[],
   signal: AbortSignal,
 ): Promise<Lease> {
-  const { ttlMs, maxHoldMs = MAX_HOLD_MS, conflictExitCode } = options;
+  const { ttlMs, isTtlDefault, maxHoldMs = MAX_HOLD_MS, conflictExitCode } = options;
   const lock = createLockOfKind(locks, name, options);
   const acquireWithin = (waitMs: number) =>
-    lock.acquire({ ttlMs, renew: { maxHoldMs }, signal, waitMs, metadata: buildProcessMetadata(argv) });
+    lock.acquire({
+      ...(!isTtlDefault && { ttlMs }),
+      renew: { maxHoldMs },
+      signal,
+      waitMs,
+      metadata: buildProcessMetadata(argv),
+    });
   const waitMs = options.wait === false ? 0 : options.wait;
   try {
     if (waitMs === 0 || waitMs > SHORT_WAIT_MS) return await acquireWithin(waitMs);

@@ -24,6 +24,8 @@ export interface ProblemBody extends WaitStateFields {
   detail: string;
   /** Validation errors. Only set for `invalid-argument`. */
   errors?: FieldError[] | undefined;
+  /** The caller's lease limit in milliseconds. Only set for `invalid-argument`, if the request exceeded it. */
+  maxTtlMs?: number | undefined;
   /** Zero-based index of the contended lock. Only set for `held`. */
   blocked?: number | undefined;
   /** Milliseconds to wait before retrying. Only set for `held` on quorum locks, which have no queue. */

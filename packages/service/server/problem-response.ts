@@ -64,9 +64,12 @@ export class Problem extends Error {
   }
 }
 
-export function validationProblem(errors: readonly FieldError[]): Problem {
+export function validationProblem(
+  errors: readonly FieldError[],
+  members?: ProblemExtras["members"],
+): Problem {
   const detail = errors.map((error) => `${error.field}: ${error.detail}`).join(" ");
-  return new Problem("invalid-argument", detail, { members: { errors: [...errors] } });
+  return new Problem("invalid-argument", detail, { members: { errors: [...errors], ...members } });
 }
 
 /** Returns a 503 for a configuration error that only the operator can fix. */

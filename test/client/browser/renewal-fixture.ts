@@ -11,7 +11,7 @@ declare const renewalPage: RenewalPage;
 export const WAIT_OPTIONS = { timeout: 30_000, interval: 50 };
 
 /** Starts Chromium with `pages/renewal.ts` and a cross-origin lock service for one test file. */
-export function setupRenewalFixture() {
+export function setupRenewalFixture(maxTtlMs = 60_000) {
   const stack = new AsyncDisposableStack();
   let site: Site;
   let service: RunningService;
@@ -19,9 +19,7 @@ export function setupRenewalFixture() {
   let context: BrowserContext;
   beforeAll(async () => {
     site = stack.use(await startSite());
-    service = stack.use(
-      await startService({ allowedOrigins: [site.url], jwt: [{ ...ISSUER, maxTtlMs: 60_000 }] }),
-    );
+    service = stack.use(await startService({ allowedOrigins: [site.url], jwt: [{ ...ISSUER, maxTtlMs }] }));
     browser = stack.adopt(await startThrottledChromium(), (browser) => browser.close());
   });
   beforeEach(async () => {

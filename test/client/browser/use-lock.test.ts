@@ -124,3 +124,24 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("useLock", { timeout
     await scene.waitForStatus(seen, "waiting");
   });
 });
+
+describe.skipIf(chromiumPath() === null && !process.env.CI)(
+  "useLock with a lease limit",
+  { timeout: 90_000 },
+  () => {
+    const scene = setupRenewalFixture(10_000);
+
+    it.each([
+      ["held", {}],
+      ["failed", { ttlMs: 15_000 }],
+    ])("becomes %s with the options %j", async (status, options) => {
+      const page = await scene.open();
+      await page.evaluate(
+        (name, options) => renewalPage.render(name, options),
+        scene.service.name(),
+        options,
+      );
+      await scene.waitForStatus(page, status);
+    });
+  },
+);

@@ -1,6 +1,7 @@
 import { useEffect, useMemo, useRef, useSyncExternalStore } from "react";
 import { MAX_WAIT_MS, MIN_TTL_MS } from "../../core/argument-limits.ts";
 import type { AcquireOptions, Lease, Renewal } from "../../core/index.ts";
+import { IS_TTL_DEFAULT_KEY } from "../../core/lease/acquire-options.ts";
 import { checkMetadata } from "../../core/validate-arguments.ts";
 import { checkIdleOptions, type IdleOptions } from "../page/user-idle-timer.ts";
 import type { LockState } from "./lock-state.ts";
@@ -18,7 +19,7 @@ export interface UseLockOptions
     IdleOptions {
   /**
    * How long a crashed or frozen page blocks the lock. Range: 10 to 86,400,000 ms (24 h). Default: 15,000. A shorter
-   * `renew.maxHoldMs` lowers the default.
+   * `renew.maxHoldMs` lowers the default, and so does the token's `maxTtlMs`.
    */
   readonly ttlMs?: number;
   /** How long to wait for the lock. 0 or less tries once. Maximum: 2,147,483,647 ms. Default: unlimited. */
@@ -80,12 +81,17 @@ export function useLock(
   const { metadata } = inputOptions;
   const isValid = isValidMetadata(metadata);
   const optionsJson = JSON.stringify({ ...withDefaults(inputOptions), ...(!isValid && { metadata: null }) });
+  const isTtlDefault = inputOptions.ttlMs === undefined;
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new invalid object on each render would retry forever.
   const store = useMemo(() => {
-    const options = { ...JSON.parse(optionsJson), ...(!isValid && { metadata }) } as AcquireOptions;
+    const options = {
+      ...JSON.parse(optionsJson),
+      ...(!isValid && { metadata }),
+      [IS_TTL_DEFAULT_KEY]: isTtlDefault,
+    } as AcquireOptions;
     const onIdle = (lease: Lease) => latestOnIdle.current?.(lease);
     return new UseLockStore(enabled ? { locks, name, options, idleMs, onIdle } : undefined);
-  }, [locks, name, optionsJson, isValid, idleMs, enabled]);
+  }, [locks, name, optionsJson, isValid, isTtlDefault, idleMs, enabled]);
 
   const { subscribe, getSnapshot, release, retry, takeOver } = store;
   return { ...useSyncExternalStore(subscribe, getSnapshot, getSnapshot), release, retry, takeOver };

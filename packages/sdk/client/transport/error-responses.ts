@@ -1,4 +1,6 @@
+import { MIN_TTL_MS } from "../../core/argument-limits.ts";
 import { HoldfastError, REFUSAL_REASONS, UnacknowledgedError } from "../../core/errors.ts";
+import { ttlLimitByError } from "../../core/lease/ttl-limit.ts";
 import { describeCloudflareError, isOutageStatus } from "../../core/store/cloudflare-error.ts";
 import { safeErrorMessage, withExplanation } from "../../core/store/redact-secrets.ts";
 import type { ProblemBody } from "./protocol-types.ts";
@@ -83,11 +85,15 @@ export function problemError(
       "kind-mismatch",
       `${name === undefined ? "a name" : JSON.stringify(name)} is in use as another kind of lock; choose another name.`,
     );
-  if (status === 422)
-    return new HoldfastError(
+  if (status === 422) {
+    const error = new HoldfastError(
       "invalid-argument",
       `the lock service rejected the request${nameSuffix}: ${describeProblem(problem) || `HTTP 422${titleSuffix}.`}`,
     );
+    const { maxTtlMs = 0 } = problem;
+    if (Number.isInteger(maxTtlMs) && maxTtlMs >= MIN_TTL_MS) ttlLimitByError.set(error, maxTtlMs);
+    return error;
+  }
   if (titleSuffix !== "" && problem.code !== "not-found")
     return problem.code === "under-replicated"
       ? new UnacknowledgedError("unavailable", `${summary}.`)

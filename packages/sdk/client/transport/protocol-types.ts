@@ -108,6 +108,7 @@ export interface ProblemBody {
   code: string;
   detail: string;
   errors?: { field: string; detail: string }[] | undefined;
+  maxTtlMs?: number | undefined;
   reason?: string | undefined;
   position?: number | undefined;
   freeInMs?: number | undefined;

@@ -6,6 +6,7 @@ import { checkReadable } from "../commands/run-lock-script.ts";
 import { makeDisposable } from "../disposable.ts";
 import { parseOptions } from "../lease/acquire-options.ts";
 import { keepAlive } from "../lease/held-lease.ts";
+import { withinTtlLimit } from "../lease/ttl-limit.ts";
 import { acquire } from "../queue/acquire.ts";
 import type { Json, ReleaseOutcome } from "../types.ts";
 import { checkKnown, checkMs, checkSignal } from "../validate-arguments.ts";
@@ -179,7 +180,7 @@ export function createElection(context: LocksContext, name: string): Election {
         purpose: "election",
       } as const;
       const lease = await context.closeController.run(campaignOptions, (options) =>
-        acquire(context.current, mutex(name), options),
+        withinTtlLimit(clock, options, (options) => acquire(context.current, mutex(name), options)),
       );
       const leadership = {
         fence: lease.fence,

@@ -38,7 +38,13 @@ describe("parseOptions", () => {
 
   it("treats undefined as missing", () => {
     const nothing = Object.fromEntries(Object.keys(parse()).map((option) => [option, undefined]));
-    const { metadataJson: _, maxHoldMs: __, isRenewalImplicit: ___, ...options } = nothing;
+    const {
+      metadataJson: _,
+      maxHoldMs: __,
+      isRenewalImplicit: ___,
+      isTtlDefault: ____,
+      ...options
+    } = nothing;
     expect(parse({ ...options, renew: undefined })).toEqual(parse());
     const defaults = { ttlMs: 5000, waitMs: 100, renew: { maxHoldMs: 7000 }, fair: false, claimMs: 500 };
     expect(parse({ ...options, renew: undefined }, defaults)).toEqual(parse({}, defaults));

@@ -95,6 +95,7 @@ export function parseTaskPlan(
     },
     lockName: taskLock(task),
     ttlMs,
+    isTtlDefault: options.ttlMs === undefined && options.maxRequests === undefined,
     expectedRunMs,
     overdueAfterMs: chosenLimitMs === undefined ? Math.max(expectedRunMs, HOUR_MS) : undefined,
     budget,

@@ -20,6 +20,8 @@ export interface TaskPlan {
   readonly params: Omit<BeginAsk, "fence" | "round" | "host" | "id" | "held" | "ends">;
   readonly lockName: string;
   readonly ttlMs: number;
+  /** Whether a lock service's limit may lower `ttlMs`. False with `maxRequests`, which counts on that TTL. */
+  readonly isTtlDefault: boolean;
   /**
    * The `lockAtMostForMs` option, or else a usual run's length. Waits, retry delays, and the TTL are based on it, because
    * the default limit is far longer than most runs.

@@ -144,6 +144,9 @@ export const problem = z
     code: z.enum(Object.keys(PROBLEMS) as [ProblemCode, ...ProblemCode[]]),
     detail: z.string(),
     errors: z.array(fieldError).optional().describe("The invalid fields. Only set for `invalid-argument`."),
+    maxTtlMs: durationMsSchema
+      .optional()
+      .describe("The caller's lease limit. Only set for `invalid-argument`, if the request exceeded it."),
     ...waitFields,
     blocked: z
       .int()

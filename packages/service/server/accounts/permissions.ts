@@ -62,7 +62,9 @@ export function checkTtl(c: ServiceContext, ttlMs: number, field = "ttlMs"): voi
   const principal = c.get("principal");
   const { maxTtlMs } = principal;
   if (maxTtlMs !== undefined && ttlMs > maxTtlMs)
-    throw validationProblem([{ field, detail: `must be at most ${maxTtlMs} for this API key or token.` }]);
+    throw validationProblem([{ field, detail: `must be at most ${maxTtlMs} for this API key or token.` }], {
+      maxTtlMs,
+    });
   if (maxTtlMs === undefined && ttlMs > msUntilExpiry(principal) + MAX_MINUTES_PAST_EXPIRY * 60_000)
     throw invalidToken(
       `${field} would make the lease outlast the auth token by more than ${MAX_MINUTES_PAST_EXPIRY} minutes. ` +
