@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { createLocks } from "../../packages/sdk/core/index.ts";
-import { parseDefaults } from "../../packages/sdk/core/lease/acquire-options.ts";
+import { parseDefaults } from "../../packages/sdk/core/lease/parse-options.ts";
 import { TRIGGER_TIME_LIMIT_MS } from "../../packages/sdk/cron/platforms/cloudflare/lease-limits.ts";
 import { LOCK_AT_MOST_FOR_MS } from "../../packages/sdk/cron/platforms/vercel/delivery-handler.ts";
 import { vercelCron } from "../../packages/sdk/cron/platforms/vercel/route-handler.ts";

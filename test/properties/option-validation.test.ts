@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { OPTIONS } from "../../packages/sdk/core/lease/acquire-options.ts";
+import { OPTIONS } from "../../packages/sdk/core/lease/parse-options.ts";
 import * as limits from "./option-limits.ts";
 import {
   type CallResult,

@@ -1,5 +1,5 @@
 import type { AcquireOptions, Locks, TryAcquireOptions } from "../core/index.ts";
-import { WILL_RELEASE_KEY } from "../core/lease/acquire-options.ts";
+import { WILL_RELEASE_KEY } from "../core/lease/internal-options.ts";
 import { toHex } from "../core/sha-hashes.ts";
 
 /** The {@link Locks} methods that a lock manager needs. */

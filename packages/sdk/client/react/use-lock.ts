@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef, useSyncExternalStore } from "react";
 import { MAX_WAIT_MS, MIN_TTL_MS } from "../../core/argument-limits.ts";
 import type { AcquireOptions, Lease, Renewal } from "../../core/index.ts";
-import { IS_TTL_DEFAULT_KEY } from "../../core/lease/acquire-options.ts";
+import { IS_TTL_DEFAULT_KEY } from "../../core/lease/internal-options.ts";
 import { checkMetadata } from "../../core/validate-arguments.ts";
 import { checkIdleOptions, type IdleOptions } from "../page/user-idle-timer.ts";
 import type { LockState } from "./lock-state.ts";

@@ -6,14 +6,10 @@ import type {
   ReleaseArguments,
 } from "../commands/piggyback-scripts.ts";
 import { HoldfastError, invalid } from "../errors.ts";
-import {
-  type CancelFailedAcquire,
-  type ParsedOptions,
-  parseOptions,
-  type TryAcquireOptions,
-} from "../lease/acquire-options.ts";
+import type { TryAcquireOptions } from "../lease/acquire-options.ts";
 import type { HeldLease } from "../lease/held-lease.ts";
 import type { Lease } from "../lease/lease.ts";
+import { type CancelFailedAcquire, type ParsedOptions, parseOptions } from "../lease/parse-options.ts";
 import { tryAcquire } from "../queue/acquire.ts";
 import type { ClientContext } from "./client-context.ts";
 import { type AcquireFn, acquireFromStore } from "./lock-methods.ts";

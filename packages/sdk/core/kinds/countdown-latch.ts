@@ -2,7 +2,7 @@ import { DAY_MS, MAX_LATCH_COUNT, MIN_LATCH_KEEP_MS } from "../argument-limits.t
 import type { LocksContext } from "../calls/client-context.ts";
 import { elapsedMs, instant, randomFraction } from "../clock.ts";
 import { HoldfastError, invalid } from "../errors.ts";
-import { type ParsedOptions, parseOptions } from "../lease/acquire-options.ts";
+import { type ParsedOptions, parseOptions } from "../lease/parse-options.ts";
 import { OutageDetector } from "../queue/outage-detector.ts";
 import { msUntilLastPoll } from "../queue/poll-planner.ts";
 import { scheduleWithoutNotifications } from "../queue/poll-schedule.ts";

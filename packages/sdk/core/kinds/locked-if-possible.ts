@@ -1,11 +1,11 @@
 import { elapsedMs, instant, sleep, systemClock } from "../clock.ts";
 import { type HoldfastError, hasCode, invalid } from "../errors.ts";
+import type { RequestOptions } from "../lease/acquire-options.ts";
 import {
   type InternalAcquireOptions,
   RETRY_WINDOW_KEY,
-  type RequestOptions,
   type RetryWindow,
-} from "../lease/acquire-options.ts";
+} from "../lease/internal-options.ts";
 import type { Lease } from "../lease/lease.ts";
 import { checkMs, checkObject, checkSignal } from "../validate-arguments.ts";
 import type { Mutexes } from "./mutexes.ts";

@@ -4,11 +4,12 @@ import type { LockKind } from "../commands/acquire-attempt-fields.ts";
 import { invalid } from "../errors.ts";
 import { checkName } from "../lock-names-and-keys.ts";
 import { checkKnown } from "../validate-arguments.ts";
-import { checkTtl, parseMaxHoldMs, type Renewal } from "./acquire-options.ts";
+import type { Renewal } from "./acquire-options.ts";
 import { startLease } from "./held-lease.ts";
 import type { Lease, LeaseJSON } from "./lease.ts";
 import type { LeaseInfo } from "./lease-info.ts";
 import type { LeaseManager } from "./manager.ts";
+import { checkTtl, parseMaxHoldMs } from "./parse-options.ts";
 
 /** Options for `locks.adopt`. */
 export interface AdoptOptions {

@@ -1,5 +1,5 @@
 import { type Clock, elapsedMs, instant } from "../clock.ts";
-import type { ParsedOptions } from "./acquire-options.ts";
+import type { ParsedOptions } from "./parse-options.ts";
 
 // The lock service rejects a TTL above its caller's limit, and never shortens one. A call that chose no TTL asks again
 // with the limit, so every request still says exactly how long its lease lasts. The limit isn't cached, because the

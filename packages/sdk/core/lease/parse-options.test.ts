@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { DAY_MS } from "../argument-limits.ts";
-import { type AcquireOptions, parseDefaults, parseOptions } from "./acquire-options.ts";
+import type { AcquireOptions } from "./acquire-options.ts";
+import { parseDefaults, parseOptions } from "./parse-options.ts";
 
 const parse = (given?: object, defaults: object = {}, renew = false) =>
   parseOptions(given as AcquireOptions, parseDefaults(defaults), renew);
