@@ -95,14 +95,23 @@ it("derives idempotencyKey from the namespace, job, occurrence, and name", async
     expect(await keyOf({ [part]: "other" })).not.toBe(await keyOf({}));
 });
 
-it("rejects a name that the attempt has already used, unless that step failed", async () => {
+it("accepts a name that the attempt has already used if that step failed", async () => {
   const email = vi.fn().mockImplementationOnce(throwing("mail is down"));
-  await newCron().run(TASK, async (run) => {
-    await step(run, "email", email).catch(() => step(run, "email", email));
-    await expect(step(run, "email", email)).rejects.toMatchObject({ code: "invalid-argument" });
-    await step(run, "email:bob", email);
+  const job = (run: Run) => step(run, "email", email).catch(() => step(run, "email", email));
+  expect(await newCron().run(TASK, job)).toMatchObject({ outcome: "ran" });
+  expect(email).toHaveBeenCalledTimes(2);
+});
+
+it("fails the run if a step's name is reused, even if the job catches the error", async () => {
+  const email = vi.fn();
+  const emailAll = (names: string[]) =>
+    newCron().run(TASK, (run) => Promise.allSettled(names.map((name) => step(run, name, email))));
+  await expect(emailAll(["email", "email"])).rejects.toMatchObject({
+    code: "invalid-argument",
+    message: expect.stringContaining("backoff"),
   });
-  expect(email).toHaveBeenCalledTimes(3);
+  expect(email).toHaveBeenCalledOnce();
+  expect(await emailAll(["email:ann", "email:bob"])).toMatchObject({ outcome: "ran" });
 });
 
 it("rejects an object that isn't a job's run", async () => {

@@ -65,7 +65,8 @@ export interface StepOptions {
  *
  * @param run - The run that `cron.run` or a platform wrapper passed to the job.
  * @param name - Identifies the step within its job. In a loop, include the item's ID, because an attempt can reuse a name
- * only to retry a step that failed. The step's `once` key is `job:occurrence:name`, which can have up to 400 UTF-16 code units.
+ * only to retry a step that failed. Any other reuse fails the run, even if you catch the error. The step's `once` key is
+ * `job:occurrence:name`, which can have up to 400 UTF-16 code units.
  * @throws The error that the function threw or returned. If it returned a failed response or `{ data: null, error }`,
  * the error's `cause` has that value as `response`.
  * @throws The reason from `run.signal`, if it aborted before the step started, or the step saw that and returned nothing.
@@ -118,10 +119,15 @@ async function runOrReplay<T>(
         'other app gets the same idempotency keys: step(run, name, fn, { namespace: "shop-production" }).',
     );
   // Otherwise, a loop that reuses a name would skip every item after the first.
-  if (scope.stepNames.has(name))
-    throw invalid(
-      `this run already has a step named ${JSON.stringify(name)}. In a loop, add the item's ID to the name.`,
+  if (scope.stepNames.has(name)) {
+    const error = invalid(
+      `this run already has a step named ${JSON.stringify(name)}. In a loop over items, add the item's ID to the ` +
+        "name. To retry, keep the name, and either retry one step at a time or set the job's backoff option.",
     );
+    // Catching the error doesn't do the skipped item's work.
+    scope.stepFailures.push({ error, isHandled: () => false });
+    throw error;
+  }
   scope.stepNames.add(name);
 
   const runStep = async ({ signal, interrupted }: OnceRun): Promise<T> => {
@@ -200,7 +206,8 @@ function inheritLimits({ context, plan, endsAt }: StepScope): Omit<OnceOptions, 
   return {
     lockAtMostForMs: remainingMs,
     waitMs: remainingMs,
-    ttlMs: Math.min(plan.ttlMs, remainingMs),
+    // The lock service can lower a default TTL to its limit, but it rejects a chosen one.
+    ...(!plan.isTtlDefault && { ttlMs: Math.min(plan.ttlMs, remainingMs) }),
     graceMs: plan.graceMs,
   };
 }
