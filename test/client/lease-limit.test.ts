@@ -2,7 +2,7 @@ import { Hono } from "hono";
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
 import { cronCommands } from "../../packages/sdk/client/cron/index.ts";
 import type { Client, ClientOptions } from "../../packages/sdk/client/index.ts";
-import { createCronOver } from "../../packages/sdk/cron/index.ts";
+import { createCronOver, step } from "../../packages/sdk/cron/index.ts";
 import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { createOnceOver } from "../../packages/sdk/once/index.ts";
 import { ISSUER, signToken } from "./sign-jwt.ts";
@@ -84,6 +84,14 @@ it("rejects a call if its lockDelayMs is over the limit", async () => {
   const acquire = (lockDelayMs: number) => connect().client.acquire(service.name(), { lockDelayMs });
   await expect(acquire(LIMIT_MS + 1)).rejects.toMatchObject(REJECTED);
   expect((await acquire(LIMIT_MS)).remainingMs()).toSatisfy(isWithinLimit);
+});
+
+it("runs a job's step if the job chose no TTL", async () => {
+  const job = { job: service.name(), occurrence: "1" };
+  const outcome = await cronOver(connect().client).run(job, (run) =>
+    step(run, "first", () => "done", { namespace: "app" }),
+  );
+  expect(outcome).toMatchObject({ outcome: "ran", result: "done" });
 });
 
 it("runs a handler under lockRoute if the route chose no TTL", async () => {
