@@ -8,7 +8,7 @@ export type { ServiceResponse } from "./client/transport/transport.ts";
 export { onAbort } from "./core/abort-signals.ts";
 export { MIN_TTL_MS, READ_ONLY_FENCE } from "./core/argument-limits.ts";
 export { chunk, groupBy } from "./core/array-helpers.ts";
-export { type Deadline, instant, MAX_TIMER_MS, msUntil, raceTimeout, sleep } from "./core/clock.ts";
+export { MAX_TIMER_MS, raceTimeout, sleep } from "./core/clock.ts";
 export { mutex } from "./core/commands/acquire-attempt-fields.ts";
 export type { StoreLeaseCommands } from "./core/commands/lease-commands.ts";
 export { selectedMaxFence, upToFence } from "./core/commands/lease-selector.ts";

@@ -4,7 +4,7 @@ import { type RecordingClient, recordingClient, testService } from "../test-serv
 import { lookUpKey } from "./api-key-cache.ts";
 
 const service = testService();
-beforeEach(() => void vi.useFakeTimers({ toFake: ["Date", "performance"] }));
+beforeEach(() => void vi.useFakeTimers({ toFake: ["Date"] }));
 afterEach(() => void vi.useRealTimers().restoreAllMocks());
 
 const statusOf = async (instance: RecordingClient, token: string): Promise<number> =>
@@ -50,13 +50,27 @@ test("another instance rejects a revoked API key after 30 seconds, even if its c
   expect(await statusOf(elsewhere, key)).toBe(401);
 });
 
-test("another instance rejects a revoked API key after its machine was suspended for 30 seconds", async () => {
+test("another instance rejects a revoked API key after 30 seconds, even if its lookup was slow", async () => {
   const [here, elsewhere] = twoInstances();
   const { id, key } = await here.newKey();
-  await statusOf(elsewhere, key);
-  await here.call("DELETE", `/v1/keys/${id}`);
-  vi.setSystemTime(Date.now() + 30_000);
+  const realFetch = fetch;
+  vi.spyOn(globalThis, "fetch").mockImplementationOnce(async (...lookup) => {
+    const staleReply = await realFetch(...lookup);
+    await here.call("DELETE", `/v1/keys/${id}`);
+    vi.advanceTimersByTime(4000);
+    return staleReply;
+  });
+  expect(await statusOf(elsewhere, key)).toBe(200);
+  vi.advanceTimersByTime(26_000);
   expect(await statusOf(elsewhere, key)).toBe(401);
+});
+
+test("a rate-limited API key works in a new window after the clock is set back", async () => {
+  const instance = recordingClient(service.options());
+  const { key } = await instance.newKey({ rateLimit: { requests: 1, windowMs: 60_000 } });
+  expect([await statusOf(instance, key), await statusOf(instance, key)]).toEqual([200, 429]);
+  vi.setSystemTime(Date.now() - 3_600_000);
+  expect(await statusOf(instance, key)).toBe(200);
 });
 
 test("an instance accepts a valid API key after its clock is set back", async () => {

@@ -2,6 +2,7 @@ import { sameDigest, sha256 } from "@holdfast/sdk/internal";
 import { Ratelimit } from "@upstash/ratelimit";
 import type { MiddlewareHandler } from "hono";
 import type { ServiceContext, ServiceEnv } from "../instance/handler-types.ts";
+import { isRecent } from "../instance/is-recent.ts";
 import type { Service } from "../instance/service-state.ts";
 import { mapPerService } from "../instance/service-state.ts";
 import type { Principal } from "../options/options.ts";
@@ -121,7 +122,7 @@ async function checkRateLimit(
   const rejectionByCaller = getRejectionCache(service);
   const callerKey = `${namespace} ${callerId}`;
   const lastRejection = rejectionByCaller.get(callerKey);
-  if (lastRejection && Date.now() < Math.min(lastRejection.since + REJECTION_CACHE_MS, lastRejection.reset))
+  if (lastRejection && isRecent(lastRejection.since, REJECTION_CACHE_MS) && Date.now() < lastRejection.reset)
     return { success: false, remaining: 0, reset: lastRejection.reset };
   const limiter = limiterFor(service, namespace, rateLimit);
   const result = await limiter.limit(callerId).catch(() => undefined);

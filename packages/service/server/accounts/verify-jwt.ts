@@ -12,6 +12,7 @@ import {
   jwtVerify,
 } from "jose";
 import type { Scope } from "../../protocol/index.ts";
+import { isRecent } from "../instance/is-recent.ts";
 import type { Service } from "../instance/service-state.ts";
 import { memoizePerService } from "../instance/service-state.ts";
 import type { ValidatedIssuer } from "../options/jwt-issuers.ts";
@@ -136,19 +137,19 @@ function createRemoteKeyLookup(url: URL): JWTVerifyGetKey {
  * tokens would flood a failing server.
  */
 function createFetchWithBackoff(): (url: string, options: RequestInit) => Promise<Response> {
-  let backoffUntil = 0;
+  let failedAt: number | undefined;
   let failureReason = "";
   return async (url, options) => {
-    if (Date.now() < backoffUntil) throw new KeysUnavailable(failureReason);
+    if (isRecent(failedAt, JWKS_BACKOFF_MS)) throw new KeysUnavailable(failureReason);
     try {
       const response = await fetch(url, options);
       if (response.status === 200) return response;
       // Start the backoff before reading the body, which can be slow.
-      backoffUntil = Date.now() + JWKS_BACKOFF_MS;
+      failedAt = Date.now();
       failureReason = `HTTP ${response.status}`;
       failureReason = await describeResponse(response);
     } catch (error) {
-      backoffUntil = Date.now() + JWKS_BACKOFF_MS;
+      failedAt = Date.now();
       failureReason = describeFetchError(error, url);
     }
     throw new KeysUnavailable(failureReason);
