@@ -7,20 +7,24 @@ import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { loadSample, passTime, useNewNamespace } from "./recipe-helpers.ts";
 
-const [MONTHLY, RECOVERY] = ["0 2 1 * *", "*/15 * * * *"];
+const [MONTHLY, RECOVERY] = ["0 0 1 * *", "*/15 1-19 1 * *"];
 const EXAMPLE = "examples/cloudflare-worker/src/resume-job.ts";
 const sample = await loadSample(EXAMPLE);
-const movedSample = await loadSample(EXAMPLE, { [`= "${MONTHLY}"`]: '= "0 1 1 * *"' });
+const MOVED = "0 6 1 * *";
+const movedSample = await loadSample(EXAMPLE, { [`= "${MONTHLY}"`]: `= "${MOVED}"` });
+
+const sleepUntilNextMonth = () =>
+  sleepUntil(nextMinute(Date.now() + DAY_MS, (time) => time.getUTCDate() === 1 && time.getUTCHours() === 0));
 
 onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
-  const charge = vi.fn<(tenant: string, key: string) => unknown>();
+  const charge = vi.fn<(tenant: string, key: string, signal: AbortSignal) => unknown>();
   const chargedTenants = () => charge.mock.calls.map(([tenant]) => tenant);
 
   async function paymentProvider(
     _url: string,
-    request: { body: string; headers: { "idempotency-key": string } },
+    request: { body: string; headers: { "idempotency-key": string }; signal: AbortSignal },
   ) {
-    await charge(request.body, request.headers["idempotency-key"]);
+    await charge(request.body, request.headers["idempotency-key"], request.signal);
     return new Response();
   }
 
@@ -30,11 +34,7 @@ onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
   }
 
   useNewNamespace(f);
-  beforeEach(() =>
-    sleepUntil(
-      nextMinute(Date.now() + DAY_MS, (time) => time.getUTCDate() === 1 && time.getUTCHours() === 2),
-    ),
-  );
+  beforeEach(sleepUntilNextMonth);
   afterEach(() => void charge.mockReset());
 
   it("resumes a failed run until it succeeds", async () => {
@@ -56,7 +56,7 @@ onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
     expect(chargedTenants()).toEqual(["acme", "globex", "acme"]);
   });
 
-  it("leaves a live run alone, and resumes it with the same key after it crashes", async () => {
+  it("resumes a crashed run with the same key", async () => {
     const [began, liveFetch] = [gate(), fetch];
     let isKilled = false;
     vi.stubGlobal("fetch", (...args: Parameters<typeof fetch>) =>
@@ -65,19 +65,16 @@ onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
     charge.mockReturnValueOnce(1).mockImplementationOnce(() => new Promise(() => began.open()));
     fire(MONTHLY).catch(() => {});
     await began.opened;
-    await fire(RECOVERY);
-    expect(chargedTenants()).toEqual(["acme", "globex"]);
 
     isKilled = true;
     await passTime(10 * MINUTE_MS);
     isKilled = false;
     await fire(RECOVERY);
     expect(chargedTenants()).toEqual(["acme", "globex", "globex"]);
-    expect(charge.mock.calls[2]).toEqual(charge.mock.calls[1]);
+    expect(charge.mock.calls[2]?.[1]).toBe(charge.mock.calls[1]?.[1]);
   });
 
   it("reports an occurrence that never ran, without starting it", async () => {
-    await fire(RECOVERY);
     await passTime(15 * MINUTE_MS);
     await expect(fire(RECOVERY)).rejects.toThrow("No run is recorded");
     expect(charge).not.toHaveBeenCalled();
@@ -91,17 +88,66 @@ onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
     expect(charge).not.toHaveBeenCalled();
   });
 
-  it("fails if the trigger in wrangler.jsonc isn't the job's schedule", async () => {
-    await expect(fire("0 3 1 * *")).rejects.toThrow("Unexpected trigger");
+  it("fails if the trigger in wrangler.jsonc isn't the main trigger", async () => {
+    await expect(fire("0 3 1 * *")).rejects.toThrow("No run is recorded");
     await fire(MONTHLY);
     expect(chargedTenants()).toEqual(["acme", "globex"]);
   });
 
-  it("charges nobody again if the schedule moves earlier after a failed run", async () => {
+  it("charges nobody again if it fires while the run is live", async () => {
+    const [began, finish] = [gate(), gate()];
+    charge.mockImplementationOnce(() => {
+      began.open();
+      return finish.opened;
+    });
+    const mainRun = fire(MONTHLY);
+    await began.opened;
+    const recovery = fire(RECOVERY);
+    await passTime(10_000);
+    finish.open();
+    await Promise.all([mainRun, recovery]);
+    expect(chargedTenants()).toEqual(["acme", "globex"]);
+  });
+
+  it("resumes a failed run after a manual run with its own occurrence has succeeded", async () => {
+    charge.mockReturnValueOnce(1).mockImplementationOnce(throwing("declined"));
+    await expect(fire(MONTHLY)).rejects.toThrow("declined");
+    await createCron().run({ job: "billing", occurrence: "one-new-tenant" }, () => {});
+    await passTime(15 * MINUTE_MS);
+    await fire(RECOVERY);
+    expect(chargedTenants()).toEqual(["acme", "globex", "globex"]);
+  });
+
+  it("charges the other tenants if one charge hangs", async () => {
+    charge.mockImplementationOnce(
+      (_tenant, _key, signal) =>
+        new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason))),
+    );
+    await expect(fire(MONTHLY)).rejects.toThrow("timeout");
+    expect(chargedTenants()).toEqual(["acme", "globex"]);
+  });
+
+  it("charges nobody again if the main trigger moves later after a successful run", async () => {
+    await fire(MONTHLY);
+    await passTime(6 * 60 * MINUTE_MS);
+    await fire(MOVED, movedSample);
+    await fire(RECOVERY, movedSample);
+    expect(chargedTenants()).toEqual(["acme", "globex"]);
+  });
+
+  it("resumes with the same key if the main trigger moves after a failed run", async () => {
     charge.mockReturnValueOnce(1).mockImplementationOnce(throwing("declined"));
     await expect(fire(MONTHLY)).rejects.toThrow("declined");
     await passTime(15 * MINUTE_MS);
-    await expect(fire(RECOVERY, movedSample)).rejects.toThrow("No run is recorded");
-    expect(chargedTenants()).toEqual(["acme", "globex"]);
+    await fire(RECOVERY, movedSample);
+    expect(chargedTenants()).toEqual(["acme", "globex", "globex"]);
+    expect(charge.mock.calls[2]?.[1]).toBe(charge.mock.calls[1]?.[1]);
+  });
+
+  it("charges every tenant again the next month", async () => {
+    await fire(MONTHLY);
+    await sleepUntilNextMonth();
+    await fire(MONTHLY);
+    expect(chargedTenants()).toEqual(["acme", "globex", "acme", "globex"]);
   });
 });

@@ -1,18 +1,19 @@
-// A monthly job with a second Cron Trigger that reruns its failed and abandoned occurrences of the last 20 hours. The
-// job uses `step`, so a rerun resumes where it stopped.
+// A monthly job with a second Cron Trigger that delivers the same occurrence again. The job uses `step`, so a failed or
+// abandoned run resumes where it stopped.
 //
-// List both triggers in wrangler.jsonc: "crons": ["0 2 1 * *", "*/15 * * * *"].
+// List both triggers in wrangler.jsonc: "crons": ["0 0 1 * *", "*/15 1-19 1 * *"]. The second must stop firing before
+// your provider forgets an idempotency key, or a retry could charge again.
 import { createCron } from "holdfast/cron";
 import { cloudflareCron, step } from "holdfast/cron/platforms";
 
-const schedule = "0 2 1 * *";
-const recoverySchedule = "*/15 * * * *";
-// If the job has a namespace, set it here, so that `missed` looks where the job records its runs. If you pass a `store`
-// to `cloudflareCron`, pass the same store to `createCron` in place of `env`.
+const job = "billing";
+const mainTrigger = "0 0 1 * *";
+// If the job has a namespace, set it here, so that `look` finds the job's runs. If you pass a `store` to
+// `cloudflareCron`, pass the same store to `createCron` in place of `env`.
 const shared: { namespace?: string } = {};
 
 const billing = cloudflareCron(
-  "billing",
+  job,
   async (run) => {
     const failures: unknown[] = [];
     for (const tenant of ["acme", "globex"])
@@ -21,7 +22,7 @@ const billing = cloudflareCron(
           method: "POST",
           headers: { "idempotency-key": idempotencyKey },
           body: tenant,
-          signal,
+          signal: AbortSignal.any([signal, AbortSignal.timeout(30_000)]),
         };
         const { ok, status } = await fetch("https://payments.example.com/charges", request);
         if (!ok) throw new Error(`the charge was rejected: ${status}`);
@@ -33,30 +34,12 @@ const billing = cloudflareCron(
 
 export default {
   async scheduled(controller, env, ctx) {
-    if (controller.cron === schedule) return billing(controller, env, ctx);
-    if (controller.cron !== recoverySchedule) throw new Error(`Unexpected trigger: ${controller.cron}`);
-    // Keep this period shorter than the time your provider remembers an idempotency key, and at most 1,000 scheduled
-    // times long.
-    const since = new Date(Date.now() - 20 * 3_600_000);
-    const cron = createCron({ env, ...shared });
-    const missed = await cron.missed("billing", {
-      schedule,
-      dialect: "cloudflare",
-      since,
-      graceMs: 5 * 60_000,
-    });
-    const errors: unknown[] = [];
-    for (const { occurrence, scheduledAt } of missed) {
-      // Only resume an occurrence that started. Another may have been billed under an earlier schedule, or manually.
-      if (await cron.look("billing", occurrence))
-        await billing({ cron: schedule, scheduledTime: +scheduledAt }, env, ctx).catch((error) =>
-          errors.push(error),
-        );
-      else
-        errors.push(
-          new Error(`No run is recorded for ${occurrence}. Check the job's history before you start one.`),
-        );
-    }
-    if (errors.length > 0) throw errors[0];
+    // Every trigger delivers the start of the month, so a charge keeps its key even if you move the triggers.
+    const month = new Date(new Date(controller.scheduledTime).toISOString().slice(0, 7));
+    const isRecovery = controller.cron !== mainTrigger;
+    // A month without a record may have been billed another way, such as by an earlier deployment.
+    if (isRecovery && !(await createCron({ env, ...shared }).look(job, month)))
+      throw new Error(`No run is recorded for ${month.toISOString()}. Check your provider before billing.`);
+    await billing({ cron: "0 0 1 * *", scheduledTime: +month }, env, ctx);
   },
 } satisfies ExportedHandler<object>;
