@@ -78,6 +78,10 @@ it.each<[string, DefaultValue]>([
     "IdempotentOptions.fingerprintHeaders",
     checkOptions("idempotent", { scope: () => "ann" }).fingerprintHeaders.join(),
   ],
+  [
+    "IdempotentOptions.ttlMs",
+    parseOnce("key", checkOptions("idempotent", { scope: () => "ann" }).times).ttlMs,
+  ],
   ["CampaignOptions.ttlMs", renewed.ttlMs],
   ["LatchWaitOptions.waitMs", usual.waitMs],
 ])("the documented default of %s matches the value that the code computes", (name, value) => {

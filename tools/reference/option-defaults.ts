@@ -53,8 +53,11 @@ function findFallback(
   const table = entry && ts.findAncestor(entry, ts.isVariableDeclaration)?.name.getText();
   if (!entry || !/^(OPTIONS|DEFAULTS|defaults)$/.test(table ?? "")) return undefined;
   const value = ts.isPropertyAssignment(entry) ? entry.initializer : entry;
+  // `OPTIONS` parses types that it imports. The other tables may override an imported type's defaults.
+  const file = entry.getSourceFile();
+  const scopes = table === "OPTIONS" ? importedOptionTypes(file) : [file];
   return {
-    options: fieldsNamed(entry.name.getText(), entry.getSourceFile()),
+    options: scopes.flatMap((scope) => fieldsNamed(entry.name.getText(), scope)),
     fallback: ts.isFunctionLike(value) ? value.parameters[0]?.initializer : value,
   };
 }
@@ -64,6 +67,14 @@ function resolveOption(node: ts.Node): readonly ts.Node[] {
   if (!ts.isBindingElement(node) || !ts.isObjectBindingPattern(node.parent)) return [node];
   const name = (node.propertyName ?? node.name).getText();
   return checker.getTypeAtLocation(node.parent).getProperty(name)?.declarations ?? [];
+}
+
+/** Returns the declarations of the `…Options` types that a file imports. */
+function importedOptionTypes(file: ts.SourceFile): ts.Node[] {
+  return checker
+    .getSymbolsInScope(file, ts.SymbolFlags.Alias)
+    .filter(({ name }) => name.endsWith("Options"))
+    .flatMap((symbol) => resolveAlias(symbol).declarations ?? []);
 }
 
 function fieldsNamed(name: string, node: ts.Node): ts.Node[] {
