@@ -22,7 +22,7 @@ const billing = cloudflareCron(
           method: "POST",
           headers: { "idempotency-key": idempotencyKey },
           body: tenant,
-          signal: AbortSignal.any([signal, AbortSignal.timeout(30_000)]),
+          signal: AbortSignal.any([signal, AbortSignal.timeout(60_000)]),
         };
         const { ok, status } = await fetch("https://payments.example.com/charges", request);
         if (!ok) throw new Error(`the charge was rejected: ${status}`);

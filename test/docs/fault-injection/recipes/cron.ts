@@ -53,7 +53,7 @@ export const recipes: Recipes = {
   "cron-catch-up": job(asScript, workInAsyncBlock, neverRetries, awaitCatchUp),
   "examples/recipes/src/polling/cloudflare.ts": job(fireCronTrigger, pollingJob),
   "examples/cloudflare-worker/src/multiple-jobs.ts": job(fireCronTrigger, edit("0 3 * * *", DAILY_CRON)),
-  "examples/cloudflare-worker/src/resume-job.ts": job(fireCronTrigger, edit('= "0 0 1 * *"', `= "${DAILY_CRON}"`), edit('cron: "0 0 1 * *"', 'cron: "0 0 * * *"'), edit("slice(0, 7)", "slice(0, 10)"), edit('"acme", "globex"', '"acme"'), { timesOut: true }),
+  "examples/cloudflare-worker/src/resume-job.ts": job(fireCronTrigger, edit('= "0 0 1 * *"', `= "${DAILY_CRON}"`), edit('cron: "0 0 1 * *"', 'cron: "0 0 * * *"'), edit("slice(0, 7)", "slice(0, 10)"), edit('"acme", "globex"', '"acme"')),
   "examples/cloudflare-worker/src/rerun-job.ts": serialized(
     (app) => app.rerun(scheduledAt().toISOString(), work, process.env, { waitUntil() {} }),
     // `force` needs an occurrence that's recorded or scheduled.
