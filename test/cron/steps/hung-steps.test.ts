@@ -1,11 +1,11 @@
-import { afterEach, describe, expect, it, vi } from "vitest";
-import { createCron, createOnce, type Run, step } from "../../../packages/sdk/cron/index.ts";
+import { afterEach, expect, it, vi } from "vitest";
+import { createCron, type Run, step } from "../../../packages/sdk/cron/index.ts";
 import { withEventBridge, withQStash } from "../../../packages/sdk/cron/platforms/index.ts";
 import { MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { contextFor, RULE_ARN_PREFIX } from "../platforms/eventbridge/invoke-lambda.ts";
-import { DECLINED, decline, drop, hang, type Job, pass, recordOf } from "./step-helpers.ts";
+import { DECLINED, decline, drop, hang, pass, recordOf } from "./step-helpers.ts";
 
 afterEach(() => void vi.restoreAllMocks().unstubAllEnvs());
 
@@ -39,31 +39,18 @@ onEveryEngine("a job that fails while a step is running", () => {
     expect(await createCron({ store }).history("billing")).toMatchObject([{ error: DECLINED.error }]);
   });
 
-  describe("on Lambda", () => {
-    async function invoke(job: Job) {
-      const [store, context] = [memoryStore(), contextFor(30_000)];
-      const time = new Date().toISOString();
-      const handler = withEventBridge("billing", (_, { run }) => job(run), { store });
-      await expect(handler({ time, resources: [`${RULE_ARN_PREFIX}billing`] }, context)).rejects.toThrow(
-        "declined",
-      );
-      expect(context.getRemainingTimeInMillis()).toBeGreaterThan(0);
-      const [record] = await createCron({ store }).history("billing");
-      return { record, slowStep: await createOnce({ store }).peek(`billing:${record?.occurrence}:slow`) };
-    }
-
-    it.each([
-      ["threw", decline],
-      ["returned", returnError],
-    ])("reports the error that it %s before the timeout if the step hangs", async (_, fail) => {
-      const { record, slowStep } = await invoke(failBeside(hang, fail));
-      expect(record).toMatchObject(DECLINED);
-      expect(slowStep).toMatchObject({ state: "running" });
-    });
-
-    it("records a step that finishes just after the signal aborts", async () => {
-      const { slowStep } = await invoke(failBeside(() => pass(29_600).then(() => "ch_1"), decline));
-      expect(slowStep).toMatchObject({ result: "ch_1" });
-    });
+  it.each([
+    ["threw", decline],
+    ["returned", returnError],
+  ])("keeps its lock through Lambda's timeout if it %s an error and the step hangs", async (_, fail) => {
+    const [store, job] = [memoryStore(), failBeside(hang, fail)];
+    const handler = withEventBridge("billing", (_, { run }) => job(run), { store });
+    const event = { time: new Date().toISOString(), resources: [`${RULE_ARN_PREFIX}billing`] };
+    const onSettled = vi.fn();
+    handler(event, contextFor(30_000)).then(onSettled, onSettled);
+    await pass(30_000);
+    // If the handler settled, Lambda would freeze the process, and the step could resume beside a later run.
+    expect(onSettled).not.toHaveBeenCalled();
+    expect(await createCron({ store }).history("billing")).toMatchObject([{ state: "running" }]);
   });
 });

@@ -17,9 +17,4 @@ export interface DeliveryOrigin {
   readonly usualRunMs?: number;
   /** Maximum requests to spend waiting, on platforms that limit them. Overridden by `maxRequests`. */
   readonly maxWaitRequests?: number;
-  /**
-   * Returns how much longer a job that has failed can wait for its steps. The lock is then released, so set this only if
-   * the platform is about to stop the process. Default: until the lock is lost.
-   */
-  readonly maxStepWaitMs?: (() => number) | undefined;
 }

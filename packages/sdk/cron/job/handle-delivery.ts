@@ -82,11 +82,10 @@ async function runOccurrence<T>(
   const scheduledAt = scheduledEpochMs === undefined ? undefined : new Date(scheduledEpochMs);
   const onAttemptStarted = (attemptNumber: number, previousScheduledAt: number | null) =>
     reportMissedRuns(context, parsedRun, attemptNumber, previousScheduledAt);
-  const plan: TaskPlan & WithRunSource & Pick<DeliveryOrigin, "maxStepWaitMs"> = {
+  const plan: TaskPlan & WithRunSource = {
     ...parsedRun.plan,
     ...(!storesSchedule && { params: { ...parsedRun.plan.params, schedule: null, timeZone: null } }),
     onFirstAttempt: onAttemptStarted,
-    maxStepWaitMs: parsedRun.origin.maxStepWaitMs,
     [RUN_SOURCE]: parsedRun.origin.source,
   };
   return executeOccurrence(

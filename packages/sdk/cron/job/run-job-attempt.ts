@@ -1,21 +1,19 @@
-import { raceTimeout } from "../../core/clock.ts";
+import { onAbort } from "../../core/abort-signals.ts";
 import { actualLossSignal } from "../../core/lease/actual-loss-signal.ts";
 import { type FailedAttempt, runAttempt, type StartedAttempt } from "../../runs/attempt/run-attempt.ts";
 import type { Attempt, AttemptResult, TaskPlan } from "../../runs/attempt/task-plan.ts";
 import { hasSeenAbort } from "../../runs/attempt/watch-for-early-stop.ts";
 import type { RunsClientContext } from "../../runs/client-context.ts";
-import { DAY_MS } from "../../runs/limits-and-validation.ts";
 import { isResponse } from "../../runs/results/classify-response.ts";
 import { findFailure, findThrownSuccess } from "../../runs/results/detect-failure.ts";
 import { encodeResult } from "../../runs/results/serialize-result.ts";
 import { ThrownRedirectOr404 } from "../../runs/results/thrown-redirect-or-404.ts";
 import { awaitResponseBody } from "./await-response-body.ts";
-import type { DeliveryOrigin } from "./delivery-origin.ts";
 import { awaitSteps, STEP_SCOPE, type StepScope, type WithStepScope } from "./step-scope.ts";
 
 interface JobCall<T> {
   readonly context: RunsClientContext;
-  readonly plan: TaskPlan & Pick<DeliveryOrigin, "maxStepWaitMs">;
+  readonly plan: TaskPlan;
   readonly fn: (run: Attempt) => T | Promise<T>;
 }
 
@@ -49,15 +47,13 @@ export async function runJobAttempt<T>(
 
   /**
    * If one of several parallel steps fails, the others are still working, and need the lock and the process. But a job
-   * that has failed must report its own error, and not a step's, or the loss or timeout that follows a hung step.
+   * that has failed must report its own error, and not a step's, or the loss that follows a hung step.
    */
   function finishSteps(attempt: Attempt, hasFailed: boolean): Promise<unknown> {
     const stepsEnd = awaitSteps(attempt);
     if (!hasFailed) return stepsEnd;
-    const waitMs = plan.maxStepWaitMs?.() ?? DAY_MS;
-    return raceTimeout(context.clock, waitMs, stepsEnd, actualLossSignal(startedAttempt.lease)).catch(
-      () => {},
-    );
+    const lost = new Promise<void>((resolve) => onAbort(actualLossSignal(startedAttempt.lease), resolve));
+    return Promise.race([lost, stepsEnd.catch(() => {})]);
   }
 
   const runWithSteps = (attempt: Attempt): Promise<T> =>

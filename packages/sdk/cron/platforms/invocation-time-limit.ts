@@ -9,7 +9,7 @@ import { DAY_MS } from "../../runs/limits-and-validation.ts";
  * Time reserved to stop the function and record the result. A short time limit gets a smaller margin, because the work
  * then needs nearly all the time.
  */
-export const stopMarginMs = (limitMs: number) => Math.min(5000, limitMs / 60);
+const stopMarginMs = (limitMs: number) => Math.min(5000, limitMs / 60);
 
 export interface TimeLimit {
   readonly ms: number;

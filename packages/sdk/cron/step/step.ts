@@ -58,10 +58,9 @@ export interface StepOptions {
  * An earlier failure also fails the run if nothing awaited or caught it. The run can't detect one inside an async function
  * that you didn't await, such as a `forEach` callback.
  *
- * Steps can run in parallel. If one fails, the run waits for the others, so give each step its own timeout. On Lambda,
- * it stops waiting just before the function times out, to report the error. A step counts as unfinished if it returns
- * nothing after any of your code has found `run.signal` aborted. So with parallel steps, check and pass on only each
- * step's own `signal`.
+ * Steps can run in parallel. If one fails, the run waits for the others, so give each step its own timeout. A step counts
+ * as unfinished if it returns nothing after any of your code has found `run.signal` aborted. So with parallel steps, check
+ * and pass on only each step's own `signal`.
  *
  * @param run - The run that `cron.run` or a platform wrapper passed to the job.
  * @param name - Identifies the step within its job. In a loop, include the item's ID, because an attempt can reuse a name

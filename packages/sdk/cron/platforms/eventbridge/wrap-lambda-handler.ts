@@ -8,7 +8,6 @@ import { awaitSteps } from "../../job/step-scope.ts";
 import { attachRunProperty } from "../attach-run-property.ts";
 import { createInvocationHandler } from "../create-invocation-handler.ts";
 import type { CronHandlerOptions } from "../handler-options.ts";
-import { stopMarginMs } from "../invocation-time-limit.ts";
 import { findJobName, type JobName } from "../job-name.ts";
 import { requireDone, resultIfAny } from "../outcome-to-http-response.ts";
 import { callHandler, type LambdaHandler } from "./call-lambda-handler.ts";
@@ -109,9 +108,6 @@ export function withEventBridge<
     const waitMs = Math.floor(
       Math.min(reportedTimeLimit.ms / 2, msUntilNextRateRun(options.schedule, scheduledAt)),
     );
-    // After the signal aborts, steps get half of the remaining time to stop. The rest is for recording the job's error.
-    const maxStepWaitMs = () =>
-      Math.max(context.getRemainingTimeInMillis() - stopMarginMs(reportedTimeLimit.ms) / 2, 0);
     const backgroundWork: Promise<unknown>[] = [];
     const invocation = {
       client: {
@@ -119,7 +115,7 @@ export function withEventBridge<
         waitUntil: (backgroundPromise: Promise<unknown>) => void backgroundWork.push(backgroundPromise),
       },
       run: { ...platformSettings.run, job: jobName, occurrence, waitMs },
-      origin: { ...origin, maxStepWaitMs },
+      origin,
       reportedTimeLimit,
     };
     try {
