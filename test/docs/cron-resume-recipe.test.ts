@@ -144,6 +144,22 @@ onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
     expect(charge.mock.calls[2]?.[1]).toBe(charge.mock.calls[1]?.[1]);
   });
 
+  it("charges nobody if another trigger fires after the provider may have forgotten the keys", async () => {
+    charge.mockReturnValueOnce(1).mockImplementationOnce(throwing("timed out"));
+    await expect(fire(MONTHLY)).rejects.toThrow("timed out");
+    await passTime(DAY_MS);
+    await expect(fire("0 0 * * *")).rejects.toThrow("too late");
+    await expect(fire(MOVED, movedSample)).rejects.toThrow("too late");
+    expect(chargedTenants()).toEqual(["acme", "globex"]);
+  });
+
+  it("skips a late duplicate of a successful run without an error", async () => {
+    await fire(MONTHLY);
+    await passTime(20 * DAY_MS);
+    await fire(RECOVERY);
+    expect(chargedTenants()).toEqual(["acme", "globex"]);
+  });
+
   it("charges every tenant again the next month", async () => {
     await fire(MONTHLY);
     await sleepUntilNextMonth();

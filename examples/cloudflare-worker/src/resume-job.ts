@@ -1,8 +1,7 @@
 // A monthly job with a second Cron Trigger that delivers the same occurrence again. The job uses `step`, so a failed or
 // abandoned run resumes where it stopped.
 //
-// List both triggers in wrangler.jsonc: "crons": ["0 0 1 * *", "*/15 1-19 1 * *"]. The second must stop firing before
-// your provider forgets an idempotency key, or a retry could charge again.
+// List both triggers in wrangler.jsonc: "crons": ["0 0 1 * *", "*/15 1-19 1 * *"].
 import { createCron } from "holdfast/cron";
 import { cloudflareCron, step } from "holdfast/cron/platforms";
 
@@ -15,6 +14,9 @@ const shared: { namespace?: string } = {};
 const billing = cloudflareCron(
   job,
   async (run) => {
+    // Keep this period shorter than the time your provider remembers an idempotency key.
+    if (Date.now() - run.scheduledTime > 20 * 3_600_000)
+      throw new Error(`It's too late to retry ${run.occurrence} safely. Check your provider before billing.`);
     const failures: unknown[] = [];
     for (const tenant of ["acme", "globex"])
       await step(run, `charge:${tenant}`, async ({ idempotencyKey, signal }) => {
@@ -34,7 +36,7 @@ const billing = cloudflareCron(
 
 export default {
   async scheduled(controller, env, ctx) {
-    // Every trigger delivers the start of the month, so a charge keeps its key even if you move the triggers.
+    // Every trigger delivers the start of the month, so a charge has the same key whichever one fires.
     const month = new Date(new Date(controller.scheduledTime).toISOString().slice(0, 7));
     const isRecovery = controller.cron !== mainTrigger;
     // A month without a record may have been billed another way, such as by an earlier deployment.
