@@ -96,3 +96,40 @@ onEveryEngine("a job that handles a step's failure", () => {
     expect(await recordOf(job)).toMatchObject(SUCCEEDED);
   });
 });
+
+onEveryEngine("a step that's called after its run has ended", () => {
+  it.each([
+    ["failed", decline],
+    ["succeeded", () => {}],
+  ])("rejects without starting if the run %s", async (state, end) => {
+    const charge = vi.fn();
+    let lateStep: Promise<unknown> | undefined;
+    const record = await recordOf(async (run) => {
+      lateStep = pass(1000).then(() => step(run, "charge", charge));
+      end();
+    });
+    expect(record).toMatchObject({ state });
+    await expect(lateStep).rejects.toThrow("after its run had ended");
+    expect(charge).not.toHaveBeenCalled();
+  });
+});
+
+onEveryEngine("a step in an app that replaces the global Promise", () => {
+  it("returns its result if the replacement can't be subclassed, like Bluebird", async () => {
+    const unsubclassable = new Proxy(Promise, {
+      construct(target, args, newTarget) {
+        if (newTarget !== unsubclassable) throw new TypeError("this constructor can't be subclassed");
+        return Reflect.construct(target, args);
+      },
+    });
+    const record = await recordOf(async (run) => {
+      vi.stubGlobal("Promise", unsubclassable);
+      try {
+        return step(run, "charge", () => "ch_1");
+      } finally {
+        vi.unstubAllGlobals();
+      }
+    });
+    expect(record).toMatchObject(SUCCEEDED);
+  });
+});

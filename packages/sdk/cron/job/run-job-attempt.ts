@@ -50,7 +50,7 @@ export async function runJobAttempt<T>(
    * that has failed must report its own error, and not a step's, or the loss that follows a hung step.
    */
   function finishSteps(attempt: Attempt, hasFailed: boolean): Promise<unknown> {
-    const stepsEnd = awaitSteps(attempt);
+    const stepsEnd = awaitSteps(attempt, true);
     if (!hasFailed) return stepsEnd;
     const lost = new Promise<void>((resolve) => onAbort(actualLossSignal(startedAttempt.lease), resolve));
     return Promise.race([lost, stepsEnd.catch(() => {})]);

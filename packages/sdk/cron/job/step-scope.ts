@@ -21,6 +21,8 @@ export interface StepScope {
   readonly stepFailures: { readonly error: unknown; isHandled(): boolean }[];
   /** Set by the attempt's first step. Rejects unless the occurrence's steps belong to this run's source. */
   sourceCheck?: Promise<void>;
+  /** Whether the run has stopped waiting for steps. A later one would work without the job's lock. */
+  hasEnded?: boolean;
 }
 
 /** The scope is behind a function, so logging the run doesn't print the store. */
@@ -31,15 +33,17 @@ export interface WithStepScope {
 /**
  * Waits for a run's steps, including any that start meanwhile.
  *
+ * @param isFinal - Whether the run ends after this wait, so no more steps may start.
  * @throws The first error that the job's function can't have reported, because it never handled that error or had
  * already returned.
  * Also throws if the source check failed, because a job that catches each step's error would otherwise succeed.
  */
-export async function awaitSteps(run: object): Promise<void> {
+export async function awaitSteps(run: object, isFinal = false): Promise<void> {
   const scope = (run as WithStepScope)[STEP_SCOPE]?.();
   if (!scope) return;
   const earlierFailureCount = scope.stepFailures.length;
   while (scope.runningSteps.size > 0) await Promise.all(scope.runningSteps);
+  scope.hasEnded ||= isFinal;
   await scope.sourceCheck;
   const failure = scope.stepFailures.find(({ isHandled }, i) => i >= earlierFailureCount || !isHandled());
   if (failure) throw failure.error;

@@ -55,12 +55,12 @@ export interface StepOptions {
  * Vercel and Lambda, the first one takes two more to record the run's source.
  *
  * Await every step. If one is still running when the job's other work has ended, the run waits for it, and fails if it fails.
- * An earlier failure also fails the run if nothing awaited or caught it. The run can't detect one inside an async function
- * that you didn't await, such as a `forEach` callback.
+ * An earlier failure also fails the run if nothing awaited or caught it. The run can't detect one behind another promise
+ * that you didn't await, such as an async `forEach` callback's. A step that's called after the run has ended throws.
  *
- * Steps can run in parallel. If one fails, the run waits for the others, so give each step its own timeout. A step counts
- * as unfinished if it returns nothing after any of your code has found `run.signal` aborted. So with parallel steps, check
- * and pass on only each step's own `signal`.
+ * Steps can run in parallel. If one fails, the run waits for any that have started, so give each step its own timeout. A
+ * step counts as unfinished if it returns nothing after any of your code has found `run.signal` aborted. So with parallel
+ * steps, check and pass on only each step's own `signal`.
  *
  * @param run - The run that `cron.run` or a platform wrapper passed to the job.
  * @param name - Identifies the step within its job. In a loop, include the item's ID, because an attempt can reuse a name
@@ -117,11 +117,16 @@ async function runOrReplay<T>(
       "with createCronOver, step needs a namespace that's unique to this app and environment, so that no " +
         'other app gets the same idempotency keys: step(run, name, fn, { namespace: "shop-production" }).',
     );
+  if (scope.hasEnded)
+    throw invalid(
+      `the step ${JSON.stringify(name)} was called after its run had ended, so it didn't start. Await all of the job's ` +
+        "work, and use Promise.allSettled if one part can fail before the others.",
+    );
   // Otherwise, a loop that reuses a name would skip every item after the first.
   if (scope.stepNames.has(name)) {
     const error = invalid(
       `this run already has a step named ${JSON.stringify(name)}. In a loop over items, add the item's ID to the ` +
-        "name. To retry, keep the name, and either retry one step at a time or set the job's backoff option.",
+        "name. To retry, keep the name, and either retry one step after it has failed or set the job's backoff option.",
     );
     // Catching the error doesn't do the skipped item's work.
     scope.stepFailures.push({ error, isHandled: () => false });

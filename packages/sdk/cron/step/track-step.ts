@@ -21,8 +21,9 @@ export function trackStep<T>(scope: StepScope, result: Promise<T>): Promise<T> {
  * awaited or gets a rejection handler. Until then, no code can have seen its error.
  */
 function watchForErrorHandler<T>(promise: Promise<T>, onHandled: () => void): Promise<T> {
-  // `await` bypasses `then` on a plain promise, but not on a subclass.
-  class WatchedPromise<Value> extends Promise<Value> {
+  // `await` bypasses `then` on a plain promise, but not on a subclass. Some apps replace the global `Promise` with
+  // one that can't be subclassed.
+  class WatchedPromise<Value> extends (promise.constructor as PromiseConstructor)<Value> {
     // biome-ignore lint/suspicious/noThenProperty: this is a promise.
     override then<Fulfilled = Value, Rejected = never>(
       onFulfilled?: ((value: Value) => Fulfilled | PromiseLike<Fulfilled>) | null,
