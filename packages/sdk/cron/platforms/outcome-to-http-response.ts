@@ -17,7 +17,7 @@ const NO_STORE_HEADERS = { "cache-control": "no-store" };
 
 const DEFAULT_RETRY_AFTER_MS = 30_000;
 /** In estimated characters. Serializing much more would block the thread for seconds. */
-const MAX_RESPONSE_RESULT_LENGTH = 2_000_000;
+const MAX_RESPONSE_RESULT_LENGTH = 5_000_000;
 
 /**
  * Converts an outcome to a response for schedulers that call a URL and retry on errors, such as QStash or Cloud
@@ -25,7 +25,7 @@ const MAX_RESPONSE_RESULT_LENGTH = 2_000_000;
  *
  * If your function returned a `Response`, it's used as is. Otherwise, the response is JSON containing the job,
  * occurrence, outcome, and your function's `result`, so verify the caller first. A result is omitted if it isn't
- * JSON-serializable or is very large (roughly 2 MB of text, or 250,000 values). The status is:
+ * JSON-serializable or is very large (roughly 5 MB of JSON). The status is:
  *
  * - 200: The occurrence succeeded.
  * - 503: This delivery was skipped, but its occurrence hasn't succeeded. Either it's running elsewhere and may still
