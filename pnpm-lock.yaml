@@ -794,6 +794,9 @@ importers:
       '@bomb.sh/tab':
         specifier: 0.0.22
         version: 0.0.22(cac@7.1.0)(commander@14.0.3)
+      '@exodus/bytes':
+        specifier: 1.16.0
+        version: 1.16.0(@noble/hashes@2.5.1)
       '@hono/node-server':
         specifier: 2.1.8
         version: 2.1.8(hono@4.13.19)
@@ -825,8 +828,8 @@ importers:
         specifier: 18.0.10
         version: 18.0.10
       eventsource-parser:
-        specifier: 4.1.3
-        version: 4.1.3
+        specifier: 4.1.5
+        version: 4.1.5
       fast-string-width:
         specifier: 3.0.2
         version: 3.0.2
@@ -3241,10 +3244,6 @@ packages:
   eventsource-parser@3.1.2:
     resolution: {integrity: sha512-/5t4SYyW9BKNYLq0xUpyZlEILwcKHo60oz4fQWIUuLiWuP1rCOfEj+yKX2Yby2dgwFW+Uz3mGPN+VUKIXq+FYA==}
     engines: {node: '>=18.0.0'}
-
-  eventsource-parser@4.1.3:
-    resolution: {integrity: sha512-jZVIVilXZfAx6H20ZKKEj5dabbpD9ETmMj3uHsjMmgBzBHB6tsHrmdWB4mAiy3amtN6MOoVkfXRQu4wf1n88Rw==}
-    engines: {node: '>=22.12'}
 
   eventsource-parser@4.1.5:
     resolution: {integrity: sha512-W8eS0vvOGqLnx/n2a5FSwmKeoktn5WXooTRAm4jH6pgEupDyWTR+ganTV4PeKVexNP5WSLyNDmDycvbyYUM4vg==}
@@ -6982,8 +6981,6 @@ snapshots:
   etag@1.8.1: {}
 
   eventsource-parser@3.1.2: {}
-
-  eventsource-parser@4.1.3: {}
 
   eventsource-parser@4.1.5: {}
 

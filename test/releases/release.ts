@@ -1,2 +1,2 @@
 /** The last release. A rolling deployment can start from it, and its documented examples must keep working. */
-export const RELEASE = "ad821b55";
+export const RELEASE = "0b54be75";

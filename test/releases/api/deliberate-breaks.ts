@@ -6,21 +6,4 @@ export interface DeliberateBreak {
   readonly edit: readonly [search: string | RegExp, replacement: string];
 }
 
-export const DELIBERATE_BREAKS: readonly DeliberateBreak[] = [
-  {
-    step: "`JSON.stringify(lease)` with `JSON.stringify(lease.handOver())`",
-    edit: ["JSON.stringify(lease)", "JSON.stringify(lease.handOver())"],
-  },
-  {
-    step: '`scope: (request) => request.headers.get("authorization")`',
-    edit: [
-      /(idempotent\(async .*\n(?: .*\n)*\})\);/g,
-      '$1, { scope: (request) => request.headers.get("authorization") });',
-    ],
-  },
-  { step: "Remove calls to `commit()`", edit: [/^.*\?\.commit\(\);.*\n/gm, ""] },
-  {
-    step: "to `app.post(path, lockRoute(name, options, handler))`",
-    edit: [/const lock = (lockRoute\(.*)\);\n(app\.post\(.*), lock, (.*)\);/g, "$2, $1, $3));"],
-  },
-];
+export const DELIBERATE_BREAKS: readonly DeliberateBreak[] = [];

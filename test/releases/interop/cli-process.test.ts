@@ -54,9 +54,9 @@ onRealEngine(`holdfast run, after ${RELEASE} completed the occurrence`, (f) => {
     expect(await cli.run(args, { env: secondEnv })).toMatchObject({ code: 0, out: "" });
   });
 
-  it("fails without running the command in a GitHub rerun, whose occurrence wasn't recorded", async () => {
+  it("skips the command in a GitHub rerun, which finds its workflow run's occurrence", async () => {
     const args = ["run", "--job", f.name(), ...FIRED_BY, "--", "echo", "ran"];
     expect(await cli.run(args, { ...useRelease, env: gitHubRun("1") })).toMatchObject({ out: "ran\n" });
-    expect(await cli.run(args, { env: gitHubRun("1", "2") })).toMatchObject({ code: 64, out: "" });
+    expect(await cli.run(args, { env: gitHubRun("1", "2") })).toMatchObject({ code: 0, out: "" });
   });
 });

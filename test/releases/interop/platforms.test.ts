@@ -25,7 +25,7 @@ const schedule = `0 ${at.getUTCHours()} * * *`;
 
 beforeEach(() => {
   vi.spyOn(console, "info").mockImplementation(() => {});
-  // The current version records these as the run's source, and the release doesn't.
+  // Both versions record these as the run's source.
   const variables = {
     VERCEL_ENV: "production",
     VERCEL_PROJECT_ID: "prj_1",
@@ -104,18 +104,9 @@ const DELIVERIES: Record<string, (app: App) => Promise<unknown>> = {
       .then(platforms.requireDone),
   fromDeno: ({ platforms, cron, job, work }) =>
     cron.run(platforms.fromDeno(job, schedule), work).then(platforms.requireDone),
-  // The current version needs the time zone that the release assumed.
   "a schedule": ({ platforms, cron, job, work }) =>
     cron
-      .run(
-        {
-          job,
-          schedule,
-          ...(platforms === currentPlatforms && { timeZone: "UTC" }),
-          missedAfterMs: 2 * HOUR_MS,
-        },
-        work,
-      )
+      .run({ job, schedule, timeZone: "UTC", missedAfterMs: 2 * HOUR_MS }, work)
       .then(platforms.requireDone),
 };
 

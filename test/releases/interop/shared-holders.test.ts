@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { Lease, Locks } from "../../../packages/sdk/core/index.ts";
 import { createLocksForVersion, forEachVersionPair } from "../../support/mixed-versions.ts";
 
-// The release pads a shared lock's record, and revokes its holders if two of its fields disagree. These tests make each
+// A reader revokes a shared lock's holders if two of its record's fields disagree. These tests make each
 // version read what the other one wrote, with all holders in the record (4) and with some in the overflow (12).
 
 const HOLD = { ttlMs: 60_000, waitMs: 0 };

@@ -10,6 +10,7 @@ export const FORMAT_COMMITS = [
   "59667d3f", // QStash and Lambda occurrence IDs
   "09f9eefe", // Lease marks
   "ad821b55", // The first release
+  "0b54be75", // Steps, run sources, and replayed admin requests
 ] as const;
 
 export type FormatCommit = (typeof FORMAT_COMMITS)[number];

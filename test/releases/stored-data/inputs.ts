@@ -49,3 +49,17 @@ export const LAMBDA_EVENTS = {
   manual: { manual: true, to: "ann" },
 } as const;
 export const lambdaContext = () => ({ awsRequestId: "request-1", getRemainingTimeInMillis: () => MINUTE_MS });
+
+/** Two half-done runs. The second has a namespace, which is part of its steps' idempotency keys. */
+export const DECLINED_RUN = { job: "declined", occurrence: atHour(0) } as const;
+export const CRASHED_RUN = { job: "crashed", occurrence: atHour(0) } as const;
+export const CRASHED_NAMESPACE = "shop";
+
+/** The `Idempotency-Key` of each admin request. */
+export const REQUEST_IDS = {
+  create: "request-that-creates-a-key",
+  withdraw: "request-that-was-withdrawn",
+  revoke: "request-that-revokes-a-key",
+  forceRelease: "request-that-force-releases",
+  removeJob: "request-that-removes-a-job",
+} as const;

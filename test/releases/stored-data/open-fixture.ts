@@ -5,7 +5,8 @@ import { TOKEN } from "../../support/fixture.ts";
 import { type LockGateway, startVirtualGateway } from "../../support/virtual-time/socketless-gateway.ts";
 import { type FixtureFile, fixtureUrl, type Recording, type StoredKey } from "./fixture-file.ts";
 import { FORMAT_COMMITS, type FormatCommit } from "./formats.ts";
-import type { SCENARIOS } from "./recorder/scenarios/index.ts";
+import { appliesTo } from "./recorder/scenario.ts";
+import { SCENARIOS } from "./recorder/scenarios/index.ts";
 
 type ScenarioName = keyof typeof SCENARIOS;
 type ExpectedOf<Name extends ScenarioName> = Awaited<ReturnType<(typeof SCENARIOS)[Name]["record"]>>;
@@ -30,17 +31,17 @@ const FIXTURES = FORMAT_COMMITS.map((commit) => {
   return { commit, recordings };
 });
 
-/** Defines the tests once for each commit, from the first that recorded the scenario. */
+/** Defines the tests once for each commit that can run the scenario. */
 export function forEachFixture<Name extends ScenarioName>(
   name: Name,
   title: string,
   defineTests: (fixture: OpenedFixture<ExpectedOf<Name>>) => void,
 ): void {
-  const firstIndex = FIXTURES.findIndex(({ recordings }) => name in recordings);
+  const fixtures = FIXTURES.filter(({ commit }) => appliesTo(SCENARIOS[name], commit));
   describe(title, () => {
     const gateways: LockGateway[] = [];
     beforeAll(async () => {
-      for (const _ of FIXTURES[firstIndex]?.recordings[name]?.servers ?? [])
+      for (const _ of fixtures[0]?.recordings[name]?.servers ?? [])
         gateways.push(await startVirtualGateway(TOKEN));
     });
     afterAll(async () => {
@@ -49,7 +50,7 @@ export function forEachFixture<Name extends ScenarioName>(
     // One test's background work must not write to the next one's keys.
     afterEach(() => void vi.clearAllTimers());
 
-    for (const { commit, recordings } of FIXTURES.slice(firstIndex)) {
+    for (const { commit, recordings } of fixtures) {
       const recording = recordings[name] as Recording<ExpectedOf<Name>> | undefined;
       if (!recording)
         throw new Error(`The fixture of ${commit} lacks the scenario ${name}. Record it again.`);

@@ -11,10 +11,14 @@ export const JWT_ISSUER = {
   prefixes: ["doc"],
 } as const;
 
+// biome-ignore lint/suspicious/noExplicitAny: the bodies differ between builds.
+type Reply = Promise<{ status: number; body: any }>;
+
 export interface Service {
   /** Sends a request, as the operator by default, and waits for the service's background work. */
-  // biome-ignore lint/suspicious/noExplicitAny: the bodies differ between builds.
-  call(method: string, path: string, body?: object, token?: string): Promise<{ status: number; body: any }>;
+  call(method: string, path: string, body?: object, token?: string): Reply;
+  /** Like `call`, as the operator and with an `Idempotency-Key`. */
+  callWithId(requestId: string, method: string, path: string, body?: object): Reply;
 }
 
 let instanceCount = 0;
@@ -28,17 +32,24 @@ export function startService(
   // Instances with identical options would share in-memory state.
   const keyCacheMs = ++instanceCount;
   const app = createApp({ redis: { url, token: TOKEN }, operatorKey: OPERATOR_KEY, keyCacheMs, ...options });
+  async function send(method: string, path: string, body: object | undefined, extraHeaders: object): Reply {
+    const work: Promise<unknown>[] = [];
+    const context = { waitUntil: work.push.bind(work), passThroughOnException() {}, props: {} };
+    const headers = {
+      authorization: `Bearer ${OPERATOR_KEY}`,
+      "content-type": "application/json",
+      ...extraHeaders,
+    };
+    const init = { method, headers, ...(body && { body: JSON.stringify(body) }) };
+    const response = await app.request(path, init, {}, context);
+    const text = await response.text();
+    while (work.length > 0) await Promise.all(work.splice(0));
+    return { status: response.status, body: text.startsWith("{") ? JSON.parse(text) : text };
+  }
   return {
-    async call(method, path, body, token = OPERATOR_KEY) {
-      const work: Promise<unknown>[] = [];
-      const context = { waitUntil: work.push.bind(work), passThroughOnException() {}, props: {} };
-      const headers = { authorization: `Bearer ${token}`, "content-type": "application/json" };
-      const init = { method, headers, ...(body && { body: JSON.stringify(body) }) };
-      const response = await app.request(path, init, {}, context);
-      const text = await response.text();
-      while (work.length > 0) await Promise.all(work.splice(0));
-      return { status: response.status, body: text.startsWith("{") ? JSON.parse(text) : text };
-    },
+    call: (method, path, body, token = OPERATOR_KEY) =>
+      send(method, path, body, { authorization: `Bearer ${token}` }),
+    callWithId: (requestId, method, path, body) => send(method, path, body, { "idempotency-key": requestId }),
   };
 }
 

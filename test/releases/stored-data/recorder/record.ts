@@ -7,7 +7,7 @@ import { type FormatCommit, isAtOrAfter } from "../formats.ts";
 import { type Build, importCommit } from "./import-commit.ts";
 import { readKeys } from "./read-keys.ts";
 import { recordDurableObject } from "./record-durable-object.ts";
-import { advance, type Scenario } from "./scenario.ts";
+import { advance, appliesTo, type Scenario } from "./scenario.ts";
 import { SCENARIOS } from "./scenarios/index.ts";
 
 // run.ts runs this file in Vitest.
@@ -25,14 +25,14 @@ it.each(commits)("records %s", async (commit) => {
   const build = commit === "b1fa972" ? oldestBuild : await importCommit(commit);
   const sections: string[] = [];
   for (const [name, scenario] of Object.entries<Scenario>(SCENARIOS)) {
-    if (!isAtOrAfter(commit, scenario.since ?? commit)) continue;
+    if (!appliesTo(scenario, commit)) continue;
     const recording = await record(build, scenario).catch((cause) => {
       throw new Error(`The scenario ${name} failed.`, { cause });
     });
     sections.push(formatRecording(name, recording));
   }
   writeFileSync(fixtureUrl(commit), `{\n${sections.join(",\n")}\n}\n`);
-  if (isAtOrAfter(commit, "ad821b55")) await recordDurableObject(commit, build, FIRST_SEED);
+  if (isAtOrAfter(commit, "0b54be75")) await recordDurableObject(commit, build, FIRST_SEED);
 });
 
 async function record(build: Build, scenario: Scenario): Promise<Recording> {

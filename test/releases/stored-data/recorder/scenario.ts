@@ -1,5 +1,5 @@
 import type { Lease, LeaseJSON, Locks, Store } from "../../../../packages/sdk/core/index.ts";
-import type { FormatCommit } from "../formats.ts";
+import { type FormatCommit, isAtOrAfter } from "../formats.ts";
 import type { Build } from "./import-commit.ts";
 
 /** One build, connected to empty databases in virtual time. */
@@ -18,6 +18,8 @@ export interface Session {
 export interface Scenario<Expected = unknown> {
   /** The first commit that can run the scenario. Default: all of them. */
   readonly since?: FormatCommit;
+  /** The last commit that can run the scenario. Default: the newest. */
+  readonly until?: FormatCommit;
   /** Default: 1. */
   readonly serverCount?: number;
   /** Returns what the tests need besides the keys, as JSON. Calls that are still pending end as if by a crash. */
@@ -25,6 +27,10 @@ export interface Scenario<Expected = unknown> {
 }
 
 export type Scenarios = Readonly<Record<string, Scenario>>;
+
+export function appliesTo({ since, until }: Scenario, commit: FormatCommit): boolean {
+  return isAtOrAfter(commit, since ?? commit) && isAtOrAfter(until ?? commit, commit);
+}
 
 /** Lets virtual time pass, which is instant. */
 export function advance(ms: number): Promise<void> {

@@ -1,4 +1,5 @@
 import type { Store } from "../../../../../packages/sdk/core/index.ts";
+import { createBilling, decline } from "../../../billing-job.ts";
 import { HELD, HOUR_MS, LATCH } from "../../inputs.ts";
 import type { Build } from "../import-commit.ts";
 import { advance } from "../scenario.ts";
@@ -21,7 +22,9 @@ async function useLocks(build: Build, store: Store): Promise<void> {
   await locks.acquire("held", { signal: AbortSignal.timeout(1) }).catch(() => {});
   await held.extend();
   await (await locks.acquireAll(["first", "second"], HELD)).release();
+  await locks.acquire("first", HELD);
   await locks.forceRelease("first");
+  await locks.forceRelease("second", { fence: (await locks.acquire("second", HELD)).fence });
   const doc = locks.readWrite("doc");
   await doc.downgrade(await doc.write.acquire(HELD));
   await locks.semaphore("pool", { permits: 2 }).resize(3);
@@ -31,7 +34,7 @@ async function useLocks(build: Build, store: Store): Promise<void> {
   await locks.list({ prefix: "he" });
   await build.listLocks(store, "holdfast", { prefix: "he" });
   await locks.update("counter", () => "41");
-  await build.createGuard({ store }).set("guarded", "new", { fence: 7 });
+  await build.createGuard({ store, namespace: "holdfast" }).set("guarded", "new", { fence: 7 });
   await build.isFirst("poll", { forMs: HOUR_MS, store });
 }
 
@@ -50,6 +53,10 @@ async function useJobs(build: Build, store: Store, failCommand: FailCommand): Pr
   const flaky = { job: "flaky", occurrence: "a", attempts: 1, throwOnFailure: false };
   await cron.run(flaky, () => Promise.reject(new Error("no luck")));
   await cron.run({ ...flaky, force: true }, () => {});
+  await cron.run(
+    { job: "billing", occurrence: "a", throwOnFailure: false },
+    createBilling(build.step, decline).job,
+  );
   await cron.look("flaky", "a");
   await cron.history("report");
   await cron.status();

@@ -4,6 +4,7 @@ import { QUEUE_SCENARIOS } from "./queues.ts";
 import { RESULT_SCENARIOS } from "./results.ts";
 import { SERVICE_SCENARIOS } from "./service.ts";
 import { SHARED_LOCK_SCENARIOS } from "./shared-locks.ts";
+import { STEP_AND_SOURCE_SCENARIOS } from "./steps-and-sources.ts";
 import { VALUE_SCENARIOS } from "./values.ts";
 
 export const SCENARIOS = {
@@ -14,4 +15,5 @@ export const SCENARIOS = {
   ...JOB_SCENARIOS,
   ...RESULT_SCENARIOS,
   ...SERVICE_SCENARIOS,
+  ...STEP_AND_SOURCE_SCENARIOS,
 };

@@ -1,5 +1,5 @@
 import { SignJWT } from "jose";
-import { atHour, HOUR_MS, HOURLY, MINUTE_MS } from "../../inputs.ts";
+import { atHour, HELD, HOUR_MS, HOURLY, MINUTE_MS, REQUEST_IDS } from "../../inputs.ts";
 import { JWT_ISSUER, mockWebhook, type Service, startService } from "../../service-client.ts";
 import { advance, type Scenarios } from "../scenario.ts";
 
@@ -77,6 +77,24 @@ export const SERVICE_SCENARIOS = {
       await locks.acquire("held", { ttlMs: 3 * HOUR_MS, renew: false });
       using webhook = mockWebhook();
       await monitor(startService(build.lockService, url, webhook.options), 3);
+    },
+  },
+
+  adminRequests: {
+    since: "0b54be75",
+    async record({ build, locks, store, url }) {
+      const { call, callWithId } = startService(build.lockService, url);
+      const created = await callWithId(REQUEST_IDS.create, "POST", "/v1/keys", API_KEY_SETTINGS);
+      await callWithId(REQUEST_IDS.withdraw, "POST", "/v1/keys/withdraw");
+      const revoked = (await call("POST", "/v1/keys", API_KEY_SETTINGS)).body;
+      await callWithId(REQUEST_IDS.revoke, "DELETE", `/v1/keys/${revoked.id}`);
+      await locks.acquire("stuck", HELD);
+      const forceReleased = await callWithId(REQUEST_IDS.forceRelease, "DELETE", "/v1/locks/stuck", {
+        reason: "hung",
+      });
+      await build.createCron({ store }).run({ job: "report", occurrence: "a" }, () => {});
+      const removed = await callWithId(REQUEST_IDS.removeJob, "DELETE", "/v1/jobs/report");
+      return { settings: API_KEY_SETTINGS, revokedId: `${revoked.id}`, created, forceReleased, removed };
     },
   },
 } satisfies Scenarios;

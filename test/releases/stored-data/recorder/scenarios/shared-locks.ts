@@ -31,10 +31,12 @@ export const SHARED_LOCK_SCENARIOS = {
     },
   },
 
-  // b1fa972 can't see the holders in a later build's record, and changes the record around them.
+  // b1fa972 can't see the holders in a later build's record, and changes the record around them. Only builds that
+  // pad their records could run alongside it.
 
   stolenByOldestBuild: {
     since: "7429ad0",
+    until: "ad821b55",
     async record(session) {
       const victim = await session.locks.readWrite("doc").read.acquire(HELD);
       const { write } = oldestLocks(session).readWrite("doc");
@@ -46,6 +48,7 @@ export const SHARED_LOCK_SCENARIOS = {
 
   delayedByOldestBuild: {
     since: "7429ad0",
+    until: "ad821b55",
     async record(session) {
       const oldestPool = oldestLocks(session).semaphore("pool", { permits: 2 });
       await oldestPool.acquire({ ttlMs: 1000, renew: false, lockDelayMs: MINUTE_MS });

@@ -1,0 +1,73 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { createCron, step } from "../../../packages/sdk/cron/index.ts";
+import * as platforms from "../../../packages/sdk/cron/platforms/index.ts";
+import { CHARGES, createBilling, remainingCalls } from "../billing-job.ts";
+import { CRASHED_NAMESPACE, CRASHED_RUN, DECLINED_RUN, HOUR_MS } from "./inputs.ts";
+import { forEachFixture, skipTime } from "./open-fixture.ts";
+import { PLATFORMS } from "./run-sources.ts";
+
+const current = { ...platforms, createCron };
+const CLAIMED = { code: "kind-mismatch", message: expect.stringContaining("another source") };
+
+beforeEach(() => {
+  for (const level of ["info", "warn", "error"] as const)
+    vi.spyOn(console, level).mockImplementation(() => {});
+});
+afterEach(() => void vi.restoreAllMocks());
+
+forEachFixture("steps", "half-done runs", (f) => {
+  it("a failed run resumes at its failed step, with the same idempotency key", async () => {
+    const { job, calls } = createBilling(step);
+    const outcome = await createCron({ store: f.store }).run(DECLINED_RUN, job);
+    expect(outcome).toMatchObject({ outcome: "ran", attempt: 2, result: CHARGES });
+    expect(calls).toMatchObject(remainingCalls(f.expected.declined));
+  });
+
+  it("a crashed run resumes at its interrupted step, with the same idempotency key", async () => {
+    skipTime(HOUR_MS);
+    const { job, calls } = createBilling(step);
+    const outcome = await createCron({ store: f.store, namespace: CRASHED_NAMESPACE }).run(CRASHED_RUN, job);
+    expect(outcome).toMatchObject({ outcome: "ran", attempt: 2, result: CHARGES });
+    expect(calls).toMatchObject(remainingCalls(f.expected.crashed, true));
+  });
+
+  it("every step gets its recorded idempotency key if the database has lost the run", async () => {
+    await f.command("FLUSHALL");
+    const { job, calls } = createBilling(step);
+    await createCron({ store: f.store }).run(DECLINED_RUN, job);
+    expect(calls.slice(0, -1)).toEqual(f.expected.declined);
+  });
+});
+
+forEachFixture("runSources", "a finished run's source", (f) => {
+  describe.each(Object.entries(PLATFORMS))("on %s", (_, { deliver, otherSource }) => {
+    it("a delivery from the same source is skipped", async () => {
+      const work = vi.fn();
+      await deliver(current, f.store, work);
+      expect(work).not.toHaveBeenCalled();
+    });
+
+    it.each(Object.entries(otherSource))("a delivery with another %s is rejected", async (field, value) => {
+      await expect(deliver(current, f.store, vi.fn(), { [field]: value })).rejects.toMatchObject(CLAIMED);
+    });
+  });
+});
+
+forEachFixture("stepSources", "the source of a half-done run's steps", (f) => {
+  describe.each(Object.entries(PLATFORMS))("on %s", (name, { deliver, otherSource }) => {
+    it("the same source resumes the run", async () => {
+      const { job, calls } = createBilling(step);
+      await deliver(current, f.store, job);
+      expect(calls).toMatchObject(remainingCalls(f.expected[name] ?? []));
+    });
+
+    it.each(Object.entries(otherSource))(
+      "a delivery with another %s starts no step",
+      async (field, value) => {
+        const { job, calls } = createBilling(step);
+        await expect(deliver(current, f.store, job, { [field]: value })).rejects.toMatchObject(CLAIMED);
+        expect(calls).toEqual([]);
+      },
+    );
+  });
+});
