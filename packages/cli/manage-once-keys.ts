@@ -15,7 +15,6 @@ import {
   randomToken,
 } from "@holdfast/sdk/internal";
 import { type AllowedNames, canAccessName } from "@holdfast/service/internal";
-import { EXIT, Failure } from "./failures-and-exit-codes.ts";
 
 /** `once` keys, stored alongside the locks. */
 export interface OnceKeys {
@@ -52,17 +51,15 @@ export function serviceOnceKeys(client: Client): OnceKeys {
   return {
     inspect: createKeyInspector(cronCommands(client)),
     forget: (key, reason, fence) =>
-      transport
-        .call(
-          {
-            path: "v1/once/forget",
-            headers: { "idempotency-key": crypto.randomUUID() },
-            body: { ...createForgetRequest(key, fence), reason },
-          },
-          {},
-          ({ body: { state } }) => (isForgetResult(state) ? state : undefined),
-        )
-        .catch(explainMissingRoute),
+      transport.call(
+        {
+          path: "v1/once/forget",
+          headers: { "idempotency-key": crypto.randomUUID() },
+          body: { ...createForgetRequest(key, fence), reason },
+        },
+        {},
+        ({ body: { state } }) => (isForgetResult(state) ? state : undefined),
+      ),
     canRead(name) {
       // A proxy might not forward `v1/me`. In that case, assume that every name is allowed, and leave it to the service
       // to reject reads.
@@ -87,12 +84,4 @@ function createForgetRequest(key: string, fence: number | undefined): ForgetAsk 
 
 function isForgetResult(state: unknown): state is ForgetResult {
   return state === "forgotten" || Object.hasOwn(NOT_FORGOTTEN_MESSAGES, String(state));
-}
-
-function explainMissingRoute(error: unknown): never {
-  if (!hasCode(error, "refused") || error.reason !== undefined) throw error;
-  throw new Failure(
-    EXIT.unavailable,
-    `${error.message} If the lock service doesn't support POST /v1/once/forget, upgrade it.`,
-  );
 }

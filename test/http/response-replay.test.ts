@@ -60,4 +60,14 @@ onEveryEngine("a response replayed by idempotency()", (fixture) => {
       expect(await send(type), type).toBe(201);
     expect([await send("application/json; charset=utf-16"), app.runs.count]).toEqual([422, 1]);
   });
+
+  it.each([307, 308, 400, 422])(
+    "is returned for an equivalent Content-Type if its status is %i",
+    async (status) => {
+      const app = createPaymentApp(fixture, { work: () => new Response("not here", { status }) });
+      await app.send({ headers: { "content-type": "application/json" } });
+      const again = await app.send({ headers: { "content-type": "application/json; charset=utf-8" } });
+      expect([again.status, await again.text(), app.runs.count]).toEqual([status, "not here", 1]);
+    },
+  );
 });

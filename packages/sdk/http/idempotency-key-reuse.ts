@@ -24,7 +24,7 @@ export async function findEarlierResponse(
     // In a89e7559's format, a second request can take a key after a 400 or a 308. The first response moves here.
     return await peekResponse(once as Once, `${onceKey}:${fingerprint}`);
   } catch (error) {
-    // The lock service is outdated, or the API key lacks read permission.
+    // A custom backend doesn't support `peek`, or the API key lacks read permission.
     if (hasCode(error, "refused", "unauthorized")) return undefined;
     throw error;
   }
@@ -33,14 +33,6 @@ export async function findEarlierResponse(
 async function peekResponse(once: Once, onceKey: string): Promise<StoredResponse | undefined> {
   const keyState = await once.peek<StoredResponse>(onceKey);
   return keyState.state === "remembered" && !keyState.resultDropped ? keyState.result : undefined;
-}
-
-/** Statuses with which a89e7559's format lets a different request take the key, if the response has a fingerprint. */
-const CORRECTABLE_STATUSES = [307, 308, 400, 422];
-
-/** Adds the canonical fingerprint, unless that would let a server that still runs ad821b55 reuse the key. */
-export function withFingerprint(response: StoredResponse, fingerprint: string): StoredResponse {
-  return CORRECTABLE_STATUSES.includes(response.status) ? response : { ...response, fingerprint };
 }
 
 /**

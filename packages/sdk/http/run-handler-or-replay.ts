@@ -13,7 +13,7 @@ import {
   release,
   rulesOf,
 } from "./idempotency-key-claim.ts";
-import { embedsOtherFingerprint, findEarlierResponse, withFingerprint } from "./idempotency-key-reuse.ts";
+import { embedsOtherFingerprint, findEarlierResponse } from "./idempotency-key-reuse.ts";
 import type { CheckedOptions } from "./idempotency-options.ts";
 import type { IdempotentRun } from "./idempotent-handler-context.ts";
 import { Problem, responseIfDisconnected, toHttpProblem } from "./problem-details.ts";
@@ -102,7 +102,7 @@ export async function handleOnce(
     handlerStarted.resolve({ ...trackedHandler, verdict });
     const storedResponse = endKeyClaim(grantedClaim, await verdict);
     if (!storedResponse) throw new NothingDone("the key was released.");
-    return withFingerprint(storedResponse, fingerprints.canonical);
+    return { ...storedResponse, fingerprint: fingerprints.canonical };
   }
 
   const onceOutcome = callOnce(once, requestIdentity, runHandler, settings, waitCancellation.signal).finally(

@@ -39,7 +39,7 @@ export interface Once extends OnceCall {
    * Returns a key's state without running or waiting. Takes one request, plus up to two more while a call is running.
    * The state may be stale on arrival, so only `once` itself decides whether work runs.
    *
-   * @throws HoldfastError `unavailable` if the store doesn't respond; `refused` if the lock service doesn't support
+   * @throws HoldfastError `unavailable` if the store doesn't respond; `refused` if a custom backend doesn't support
    * `peek`.
    */
   peek<T = unknown>(key: string): Promise<OnceState<T>>;

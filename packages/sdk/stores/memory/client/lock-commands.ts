@@ -46,7 +46,6 @@ export function lockCommands(store: Store, namespace: string, emit: Emit): Store
     selectLeases,
     async forceRelease(name, callId, options, holder) {
       const selector = holder ?? (await selectLeases(name, options));
-      // The limit is a separate argument, because ad821b55's Durable Object would take it for a hash and revoke nothing.
       const maxFence = selectedMaxFence(selector);
       const send = createEventEmittingSender("release", [name]);
       return send(

@@ -17,7 +17,7 @@ export function forceRelease(
   name: string,
   callId: string,
   fenceOrAttemptHash: string | undefined,
-  maxFence: number = Number.POSITIVE_INFINITY,
+  maxFence: number | undefined,
 ): boolean {
   const lock = readLockOrEmpty(context, name);
   if (lock.outcomes.has(callId)) return lock.outcomes.get(callId) === "broke-a-lease";
@@ -25,7 +25,7 @@ export function forceRelease(
   expireLeases(lock, context.now);
   const matchesFilter = ({ attempt, fence }: Holder) =>
     fenceOrAttemptHash === undefined
-      ? fence <= maxFence
+      ? maxFence !== undefined && fence <= maxFence
       : fenceOrAttemptHash === String(fence) || fenceOrAttemptHash === hashAttempt(attempt);
   const revokedLeases = lock.holders.filter(matchesFilter);
   for (const holder of revokedLeases) endLease(lock, holder, "broken", context.now);
