@@ -153,16 +153,30 @@ onEveryEngine("cron.run", (f) => {
   });
 
   describe("a running job", () => {
-    it("sees its signal aborted and has LockLostError recorded if it blocks the thread past its lease", async () => {
+    it("is abandoned if it blocks the thread past its lease and then checks its signal", async () => {
+      const job = f.name();
+      const clock = adjustableClock();
+      const checks: boolean[] = [];
+      const run = cronClient(f, { clock }).cron.run({ job, occurrence: NIGHT }, ({ signal }) => {
+        checks.push(signal.aborted);
+        clock.freeze(60_000);
+        return checks.push(signal.aborted);
+      });
+      await expect(run).rejects.toMatchObject({ name: "LockLostError", code: "lost", reason: "expired" });
+      expect(checks).toEqual([false, true]);
+      expect(await cronClient(f).cron.history(job)).toMatchObject([{ state: "abandoned" }]);
+    });
+
+    it("succeeds with LockLostError recorded if it blocks the thread past its lease", async () => {
       const job = f.name();
       const clock = adjustableClock();
       const { cron } = cronClient(f, { clock });
       const outcome = await cron.run({ job, occurrence: NIGHT }, ({ signal }) => {
         const before = signal.aborted;
         clock.freeze(60_000);
-        return [before, signal.aborted];
+        return before;
       });
-      expect(outcome).toMatchObject({ outcome: "ran", result: [false, true] });
+      expect(outcome).toMatchObject({ outcome: "ran", result: false });
       const marked = {
         state: "succeeded",
         error: expect.stringMatching(/^LockLostError: the lease .* was lost/),

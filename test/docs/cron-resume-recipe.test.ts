@@ -20,16 +20,27 @@ onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
   const charge = vi.fn<(tenant: string, key: string, signal: AbortSignal) => unknown>();
   const chargedTenants = () => charge.mock.calls.map(([tenant]) => tenant);
 
+  const chargedReferences = new Set<string>();
+
+  /** Forgets idempotency keys at once, but finds a charge by its reference. */
   async function paymentProvider(
-    _url: string,
-    request: { body: string; headers: { "idempotency-key": string }; signal: AbortSignal },
+    url: string,
+    request: { body?: string; headers: { "idempotency-key": string }; signal: AbortSignal },
   ) {
-    await charge(request.body, request.headers["idempotency-key"], request.signal);
-    return new Response();
+    if (!request.body)
+      return new Response(null, { status: chargedReferences.has(url.split("=")[1] ?? "") ? 200 : 404 });
+    const { tenant, reference } = JSON.parse(request.body);
+    const status = await charge(tenant, request.headers["idempotency-key"], request.signal);
+    if (status === 402) return new Response(null, { status });
+    chargedReferences.add(reference);
+    return new Response(null, { status: status === 504 ? status : 200 });
   }
 
   async function fire(cron: string, deployed = sample): Promise<void> {
-    const { default: worker } = await deployed({ modules: {}, globals: { fetch: paymentProvider } });
+    const { default: worker } = await deployed({
+      modules: {},
+      globals: { fetch: paymentProvider, console: { error() {} } },
+    });
     return worker.scheduled({ cron, scheduledTime: Date.now() }, { ...process.env }, { waitUntil() {} });
   }
 
@@ -144,12 +155,19 @@ onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
     expect(charge.mock.calls[2]?.[1]).toBe(charge.mock.calls[1]?.[1]);
   });
 
-  it("charges nobody if another trigger fires after the provider may have forgotten the keys", async () => {
-    charge.mockReturnValueOnce(1).mockImplementationOnce(throwing("timed out"));
-    await expect(fire(MONTHLY)).rejects.toThrow("timed out");
-    await passTime(DAY_MS);
-    await expect(fire("0 0 * * *")).rejects.toThrow("too late");
-    await expect(fire(MOVED, movedSample)).rejects.toThrow("too late");
+  it("looks a charge up instead of repeating it, and bills the rest, days after its reply was lost", async () => {
+    charge.mockReturnValueOnce(504).mockImplementationOnce(throwing("timed out"));
+    await expect(fire(MONTHLY)).rejects.toThrow("2 steps didn't finish");
+    await passTime(3 * DAY_MS);
+    await fire("0 0 * * *");
+    expect(chargedTenants()).toEqual(["acme", "globex", "globex"]);
+  });
+
+  it("succeeds without retrying a declined card", async () => {
+    charge.mockReturnValueOnce(402);
+    await fire(MONTHLY);
+    await passTime(15 * MINUTE_MS);
+    await fire(RECOVERY);
     expect(chargedTenants()).toEqual(["acme", "globex"]);
   });
 

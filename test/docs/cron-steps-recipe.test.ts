@@ -74,7 +74,8 @@ onEveryEngine("the cron guide's steps", (f) => {
       const [record = ""] = (await f.gateway.command("KEYS", pattern)) as string[];
       const retentionMs = Number(await f.gateway.command("PTTL", record));
       expect(retentionMs).toBeGreaterThan(7 * DAY_MS - MINUTE_MS);
-      await sleepUntil(Date.now() + retentionMs - MINUTE_MS);
+      // No occurrence can be resumed for more than 365 days.
+      await sleepUntil(Date.now() + Math.min(retentionMs, 365 * DAY_MS) - MINUTE_MS);
 
       expect(await bill("acme", options, samples[kept])).toMatchObject({ outcome: "ran", attempt: 2 });
       expect(charge).toHaveBeenCalledOnce();

@@ -29,7 +29,6 @@ const STOPPING: [string, Work][] = [
   ],
 ];
 const FINISHING: [string, Work][] = [
-  ["sees the abort and returns a value", ({ signal }) => aborted(signal).then(() => signal.aborted && null)],
   [
     "checks its signal only before the abort",
     async ({ signal }) => void (signal.aborted || (await aborted(signal))),
@@ -55,6 +54,22 @@ onEveryEngine("a run whose signal aborts", (f) => {
         const name = f.name();
         await expect(connect(name).run(work, limits())).rejects.toThrow(/enough|maxHoldMs/);
         expect(await runNext(name)).toMatchObject(RERAN);
+      });
+
+      it(`${api === "once" ? "succeeds" : "is interrupted"} if it sees the abort and returns a value`, async () => {
+        const name = f.name();
+        const work: Work = ({ signal }) => aborted(signal).then(() => signal.aborted && null);
+        const outcomes = [
+          await connect(name)
+            .run(work, limits())
+            .catch(({ cause }) => cause),
+          await runNext(name),
+        ];
+        expect(outcomes).toMatchObject(
+          api === "once"
+            ? [{ outcome: "ran", recorded: true }, { outcome: "remembered" }]
+            : [{ message: expect.stringMatching(/enough|maxHoldMs/) }, RERAN],
+        );
       });
 
       it.each(FINISHING)("succeeds if it %s", async (_, work) => {

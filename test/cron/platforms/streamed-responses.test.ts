@@ -92,7 +92,7 @@ describe.each(Object.entries(WRAPPERS))("%s", (name, deliver) => {
     await deliver(respond, store, { signal: shutdown.signal }).catch(() => {});
     const [{ state } = {}] = await createCron({ store }).history("report");
     // `withVercelCron` doesn't give its handler the run, so that stream isn't known to have stopped.
-    expect(state).toBe(name === "withVercelCron" ? "succeeded" : "failed");
+    expect(state).toBe(name === "withVercelCron" ? "succeeded" : "abandoned");
   });
 
   it.each([200, 500])("is still running while the body of a %i response streams", async (status) => {

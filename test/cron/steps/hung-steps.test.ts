@@ -5,7 +5,7 @@ import { MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { contextFor, RULE_ARN_PREFIX } from "../platforms/eventbridge/invoke-lambda.ts";
-import { DECLINED, decline, drop, hang, pass, recordOf } from "./step-helpers.ts";
+import { decline, declined, drop, hang, pass, recordOf } from "./step-helpers.ts";
 
 afterEach(() => void vi.restoreAllMocks().unstubAllEnvs());
 
@@ -17,12 +17,12 @@ onEveryEngine("a job that fails while a step is running", () => {
   const returnError = () => new Error("declined");
 
   it("records the error that it returned if the step hangs", async () => {
-    expect(await recordOf(failBeside(hang, returnError))).toMatchObject({ error: DECLINED.error });
+    expect(await recordOf(failBeside(hang, returnError))).toMatchObject({ error: declined("slow").error });
   });
 
   it("keeps its lock until the step ends if it returned the error", async () => {
     const record = await recordOf(failBeside(() => pass(5000), returnError));
-    expect(record).toMatchObject({ ...DECLINED, endedAt: Date.now() });
+    expect(record).toMatchObject({ state: "failed", error: "Error: declined", endedAt: Date.now() });
     expect(Date.now() - (record?.startedAt ?? Number.NaN)).toBeGreaterThanOrEqual(5000);
   });
 
@@ -36,7 +36,7 @@ onEveryEngine("a job that fails while a step is running", () => {
       lockAtMostForMs: MINUTE_MS,
     });
     await route(new Request("https://app.example/cron", { headers: { authorization: "Bearer secret" } }));
-    expect(await createCron({ store }).history("billing")).toMatchObject([{ error: DECLINED.error }]);
+    expect(await createCron({ store }).history("billing")).toMatchObject([{ error: declined("slow").error }]);
   });
 
   it.each([

@@ -15,8 +15,8 @@ import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../support/event-order.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { cronClient, throwing } from "../client-helpers.ts";
-import { contextFor, RULE_ARN_PREFIX } from "../platforms/eventbridge/invoke-lambda.ts";
 import { sleepUntil } from "../schedule/virtual-time-helpers.ts";
+import { DELIVERIES } from "./deliveries.ts";
 
 const TASK = { job: "billing", occurrence: "1" };
 const newCron = () => createCron({ store: memoryStore() });
@@ -26,7 +26,7 @@ const hangAfter = (start: () => void) => () => new Promise<never>(() => start())
 afterEach(() => void vi.restoreAllMocks().unstubAllEnvs());
 
 onEveryEngine("a retried job", () => {
-  it("gets a finished step's result without repeating it, even 300 days later", async () => {
+  it("gets a finished step's result without repeating it, even a week later", async () => {
     const cron = newCron();
     const charge = vi.fn(() => ({ id: "ch_1", at: new Date(0) }));
     const email = vi.fn().mockImplementationOnce(throwing("mail is down"));
@@ -35,7 +35,7 @@ onEveryEngine("a retried job", () => {
       await step(run, "email", () => email(payment));
     }
     await expect(cron.run(TASK, bill)).rejects.toThrow("mail is down");
-    await pass(300 * DAY_MS);
+    await pass(7 * DAY_MS);
     await cron.run(TASK, bill);
     expect(charge).toHaveBeenCalledOnce();
     expect(email.mock.calls).toEqual(Array(2).fill([{ id: "ch_1", at: new Date(0) }]));
@@ -68,19 +68,6 @@ onEveryEngine("a retried job", () => {
     expect(platforms.answerFor(await cron.run({ ...TASK, throwOnFailure: false }, job)).status).toBe(500);
     expect(await cron.run(TASK, job)).toMatchObject({ outcome: "ran" });
     expect(charge).toHaveBeenCalledTimes(2);
-  });
-
-  it("gets undefined from a step whose result couldn't be stored", async () => {
-    vi.spyOn(console, "warn").mockImplementation(() => {});
-    const [cron, unstorable] = [newCron(), new WeakMap()];
-    const job = (run: Run) => step(run, "a", () => unstorable);
-    expect(await cron.run(TASK, async (run) => (await job(run)) === unstorable)).toMatchObject({
-      result: true,
-    });
-    expect(await cron.run({ ...TASK, force: true }, job)).toMatchObject({
-      outcome: "ran",
-      result: undefined,
-    });
   });
 });
 
@@ -224,42 +211,6 @@ onEveryEngine("a step whose process crashed", (f) => {
   });
 });
 
-type Options = { store: ReturnType<typeof memoryStore>; namespace: string };
-const request = () =>
-  new Request("https://app.example/cron", { headers: { authorization: "Bearer secret" } });
-
-const DELIVERIES: [string, (job: (run: Run) => Promise<void>, options: Options) => Promise<unknown>][] = [
-  ["createCron with locks", (job, o) => createCron({ ...o, locks: createLocks(o) }).run(TASK, job)],
-  [
-    "createCronOver",
-    (job, o) =>
-      createCronOver({ commands: storeCommands(o.store, o.namespace), locks: createLocks(o) }).run(TASK, job),
-  ],
-  ["vercelCron", (job, o) => platforms.vercelCron("billing", job, o)(request())],
-  [
-    "withQStash",
-    (job, o) => platforms.withQStash("billing", ({ run }) => job(run), { ...o, overlap: "queue" })(request()),
-  ],
-  [
-    "cloudflareCron",
-    (job, o) =>
-      platforms.cloudflareCron("billing", job, o)(
-        { cron: "* * * * *", scheduledTime: Date.now() },
-        {},
-        { waitUntil() {} },
-      ),
-  ],
-  [
-    "withEventBridge",
-    (job, o) =>
-      platforms.withEventBridge(
-        "billing",
-        (_, { run }) => job(run),
-        o,
-      )({ time: new Date().toISOString(), resources: [`${RULE_ARN_PREFIX}billing`] }, contextFor(30_000)),
-  ],
-];
-
 it.each(DELIVERIES)("records a step in the store and namespace of %s", async (_, deliver) => {
   vi.stubEnv("CRON_SECRET", "secret");
   const options = { store: memoryStore(), namespace: "app" };
@@ -278,27 +229,23 @@ it.each(DELIVERIES)("%s reports a failure if a step fails after the job has retu
     const job = async (run: Run) => void step(run, "a", charge, { namespace: "app" }).catch(() => {});
     return deliver(job, { store: memoryStore(), namespace: "app" }).then(
       (result) => result instanceof Response && !result.ok,
-      (error: Error) => error.message === "declined",
+      (error: Error) => error.message.includes("declined"),
     );
   }
   expect(await isReportedAsFailure(throwing("declined"))).toBe(true);
   expect(await isReportedAsFailure(() => "ch_1")).toBe(false);
 });
 
-it("succeeds if work in ctx.waitUntil handles a step's failure", async () => {
+it("fails if work in ctx.waitUntil catches a step's error", async () => {
   const handled = vi.fn();
   const scheduled = platforms.cloudflareCron(
     "billing",
     (run, _, ctx) => ctx.waitUntil(step(run, "a", throwing("declined")).catch(handled)),
     { store: memoryStore() },
   );
-  await scheduled({ cron: "* * * * *", scheduledTime: Date.now() }, {}, { waitUntil() {} });
+  const trigger = { cron: "* * * * *", scheduledTime: Date.now() };
+  await expect(scheduled(trigger, {}, { waitUntil() {} })).rejects.toThrow("1 step didn't finish");
   expect(handled).toHaveBeenCalledOnce();
-});
-
-it("succeeds if the job handles a step's failure before it returns", async () => {
-  const job = (run: Run) => step(run, "a", throwing("declined")).catch(() => "handled");
-  expect(await newCron().run(TASK, job)).toMatchObject({ outcome: "ran", result: "handled" });
 });
 
 onEveryEngine("parallel steps", () => {

@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { type Run, step } from "../../../packages/sdk/cron/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { DECLINED, decline, drop, hang, type Job, pass, recordOf } from "./step-helpers.ts";
+import { decline, declined, drop, hang, type Job, pass, recordOf } from "./step-helpers.ts";
 
 const REDIRECT = new Response(null, { status: 303, headers: { location: "/done" } });
 const SUCCEEDED = { state: "succeeded", error: null };
@@ -44,8 +44,13 @@ onEveryEngine("a job with a step that it didn't await", () => {
   ];
 
   it.each(JOBS)("fails if the step fails %s", async (_, job) => {
-    expect(await recordOf((run) => job(run, decline))).toMatchObject(DECLINED);
+    expect(await recordOf((run) => job(run, decline))).toMatchObject(declined("charge"));
     expect(await recordOf((run) => job(run, () => "ch_1"))).toMatchObject(SUCCEEDED);
+  });
+
+  it("fails without an unhandled rejection if nothing handles the step's error", async () => {
+    const job: Job = async (run) => void step(run, "charge", decline);
+    expect(await recordOf(job)).toMatchObject(declined("charge"));
   });
 
   it("fails if the step never started because its name was taken", async () => {
@@ -66,11 +71,11 @@ onEveryEngine("a job with a step that it didn't await", () => {
     const email = vi.fn(() => pass(1000).then(decline));
     const charge = async (run: Run) => await step(run, "charge", () => pass(1000));
     const job: Job = async (run) => drop(charge(run).then(() => step(run, "email", email)));
-    expect(await recordOf(job)).toMatchObject(DECLINED);
+    expect(await recordOf(job)).toMatchObject(declined("email"));
   });
 });
 
-onEveryEngine("a job that handles a step's failure", () => {
+onEveryEngine("a job that catches a step's error", () => {
   it.each<[string, (charge: Promise<unknown>) => Promise<unknown>]>([
     [
       "try and catch",
@@ -91,9 +96,11 @@ onEveryEngine("a job that handles a step's failure", () => {
       },
     ],
     ["a redirect", (charge) => charge.catch(() => Promise.reject(REDIRECT))],
-  ])("succeeds if it uses %s", async (_, handle) => {
-    const job: Job = async (run) => void (await handle(step(run, "charge", decline)));
-    expect(await recordOf(job)).toMatchObject(SUCCEEDED);
+  ])("fails if it uses %s", async (_, handle) => {
+    const recordWith = (charge: () => unknown) =>
+      recordOf(async (run) => void (await handle(step(run, "charge", charge))));
+    expect(await recordWith(decline)).toMatchObject(declined("charge"));
+    expect(await recordWith(() => "ch_1")).toMatchObject(SUCCEEDED);
   });
 });
 

@@ -1,4 +1,5 @@
 import { createLocks } from "../../../packages/sdk/core/index.ts";
+import { createCron, step } from "../../../packages/sdk/cron/index.ts";
 import { isFirst } from "../../../packages/sdk/first/index.ts";
 import { idempotent } from "../../../packages/sdk/http/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
@@ -40,5 +41,21 @@ export function measureRenewal(): Promise<Usage> {
     await using lease = await createLocks({ env }).acquire("key");
     await lease.extend();
     return await measureUsage(() => lease.extend());
+  });
+}
+
+/** Measures an occurrence's first step, its second, and the second again in a retry. */
+export function measureSteps(): Promise<Record<"first" | "fresh" | "repeated", Usage>> {
+  return withMeter(async (env, measureUsage) => {
+    const usages: Usage[] = [];
+    for (const options of [
+      { occurrence: "loads-the-scripts" },
+      { occurrence: "1" },
+      { occurrence: "1", force: true },
+    ])
+      await createCron({ env }).run({ job: "billing", ...options }, async (run) => {
+        for (const name of ["a", "b"]) usages.push(await measureUsage(() => step(run, name, () => 1)));
+      });
+    return { first: usages[2] as Usage, fresh: usages[3] as Usage, repeated: usages[5] as Usage };
   });
 }

@@ -1,5 +1,7 @@
+import type { Once } from "../../once/create-once.ts";
 import type { TaskPlan } from "../../runs/attempt/task-plan.ts";
 import type { RunsClientContext } from "../../runs/client-context.ts";
+import type { Closable } from "../../runs/graceful-shutdown.ts";
 import type { WithRunSource } from "./run-source.ts";
 
 // All that a job does for its steps. It imports no code, so jobs without steps don't bundle `once`.
@@ -7,20 +9,38 @@ import type { WithRunSource } from "./run-source.ts";
 /** A property of the run, because wrappers and apps copy the run with spread syntax. */
 export const STEP_SCOPE: unique symbol = /* @__PURE__ */ Symbol.for("holdfast.step-scope");
 
+/** A step's latest try in this attempt. */
+export interface StepTry {
+  readonly name: string;
+  state: "running" | "finished" | "failed";
+  error?: unknown;
+}
+
+/** What an occurrence's first step stores for all of them. */
+export interface StepClaim {
+  /** When the occurrence can no longer be resumed, in epoch milliseconds. Missing in 0b54be75's format. */
+  readonly resumeUntil?: number;
+  /** How long this record is kept. Missing in 0b54be75's format. */
+  readonly keepForMs?: number;
+}
+
 /** What a step inherits from its job. */
 export interface StepScope {
   readonly context: RunsClientContext;
   readonly plan: TaskPlan & WithRunSource;
+  /** Reading the run's `signal` instead would count as the job taking it. */
+  readonly leaseSignal: AbortSignal;
   /** The job's time limit, as a `clock.now()` timestamp. */
   readonly endsAt: number;
+  /** The steps that this attempt has called, in order. The key is the name, unless another step has that name. */
+  readonly steps: Map<string | StepTry, StepTry>;
   /** The steps that the run must wait for. These never reject. */
   readonly runningSteps: Set<Promise<unknown>>;
-  /** The names of this attempt's running and finished steps. */
-  readonly stepNames: Set<string>;
-  /** The steps that have failed, in order. A failure is handled once the job has awaited or caught it. */
-  readonly stepFailures: { readonly error: unknown; isHandled(): boolean }[];
-  /** Set by the attempt's first step. Rejects unless the occurrence's steps belong to this run's source. */
-  sourceCheck?: Promise<void>;
+  /** Unlike the size of `runningSteps`, this drops before the job can start its next step. */
+  parallelCount: number;
+  claim?: Promise<StepClaim> | undefined;
+  /** Shared by the steps, so that their renewals are batched. */
+  stepClient?: Once & Closable;
   /** Whether the run has stopped waiting for steps. A later one would work without the job's lock. */
   hasEnded?: boolean;
 }
@@ -34,17 +54,8 @@ export interface WithStepScope {
  * Waits for a run's steps, including any that start meanwhile.
  *
  * @param isFinal - Whether the run ends after this wait, so no more steps may start.
- * @throws The first error that the job's function can't have reported, because it never handled that error or had
- * already returned.
- * Also throws if the source check failed, because a job that catches each step's error would otherwise succeed.
  */
-export async function awaitSteps(run: object, isFinal = false): Promise<void> {
-  const scope = (run as WithStepScope)[STEP_SCOPE]?.();
-  if (!scope) return;
-  const earlierFailureCount = scope.stepFailures.length;
+export async function awaitSteps(scope: StepScope, isFinal: boolean): Promise<void> {
   while (scope.runningSteps.size > 0) await Promise.all(scope.runningSteps);
   scope.hasEnded ||= isFinal;
-  await scope.sourceCheck;
-  const failure = scope.stepFailures.find(({ isHandled }, i) => i >= earlierFailureCount || !isHandled());
-  if (failure) throw failure.error;
 }

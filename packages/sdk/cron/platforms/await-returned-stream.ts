@@ -1,4 +1,3 @@
-import { hasSeenAbort } from "../../runs/attempt/watch-for-early-stop.ts";
 import { awaitResponseBody } from "../job/await-response-body.ts";
 
 /**
@@ -14,9 +13,8 @@ export function createStreamWaiter(runSignal: AbortSignal, deliveryEnded: AbortS
   return async function awaitStream<T>(result: T): Promise<T> {
     // A handler that outlasted its run can still finish, and its response keeps the platform from repeating the work.
     if (deliveryEnded.aborted) return awaitResponseBody(result);
-    const hadSeenAbort = hasSeenAbort(runSignal);
     const buffered = await awaitResponseBody(result, deliveryEnded);
-    if (deliveryEnded.aborted || (!hadSeenAbort && hasSeenAbort(runSignal))) throw runSignal.reason;
+    if (deliveryEnded.aborted) throw runSignal.reason;
     return buffered;
   };
 }

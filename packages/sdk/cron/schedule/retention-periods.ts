@@ -2,7 +2,7 @@ import type { BeginAsk } from "../../runs/commands/task-commands.ts";
 import { DAY_MS, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
 import { parseStoredSchedule, type Schedule, timesBetween } from "./parse-schedule.ts";
 
-const MIN_OCCURRENCE_RETENTION_MS = 7 * DAY_MS;
+export const MIN_OCCURRENCE_RETENTION_MS = 7 * DAY_MS;
 /** A scheduled job's history is kept at least this long after a run. */
 export const HISTORY_RETENTION_MS = 90 * DAY_MS;
 const RETAINED_OCCURRENCES = 5;

@@ -1,23 +1,27 @@
-import { onAbort } from "../../core/abort-signals.ts";
 import { invalid } from "../../core/errors.ts";
-import { isAbortedByClose } from "../../core/lease/lease-state.ts";
 import { checkNamespace } from "../../core/lock-names-and-keys.ts";
 import { checkKnown, checkMs } from "../../core/validate-arguments.ts";
-import type { OnceOptions, OnceOutcome, OnceRun } from "../../once/index.ts";
+import type { OnceRun } from "../../once/index.ts";
 import { hasSeenAbort, noteSkippedWork } from "../../runs/attempt/watch-for-early-stop.ts";
 import { checkText, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
 import { FailedResponse, findFailure } from "../../runs/results/detect-failure.ts";
+import { createPlaceholder } from "../../runs/results/unstored-result.ts";
 import type { Run } from "../job/handle-delivery.ts";
-import { addSource, RUN_SOURCE, rejectOtherSource } from "../job/run-source.ts";
 import { STEP_SCOPE, type StepScope, type WithStepScope } from "../job/step-scope.ts";
-import { createStepClient } from "./create-step-client.ts";
+import { CLAIM_NAME, claimSteps } from "./claim-steps.ts";
 import { deriveIdempotencyKey } from "./derive-idempotency-key.ts";
+import { runWithinJob, stepKey } from "./run-within-job.ts";
 import { trackStep } from "./track-step.ts";
 
 /** The argument passed to a step's function. */
 export interface StepRun {
   /** Aborts when the job's signal does, or when the step loses its own lock. */
   readonly signal: AbortSignal;
+  /**
+   * This step's attempt number within the occurrence, starting at 1. After the first, an earlier attempt may have reached
+   * your provider, so look its work up if the provider may have forgotten `idempotencyKey`.
+   */
+  readonly attempt: number;
   /** Whether a crash or lost lease interrupted an earlier attempt, which may have done some or all of this step. */
   readonly interrupted: boolean;
   /**
@@ -30,11 +34,12 @@ export interface StepRun {
 /** Options for `step`. */
 export interface StepOptions {
   /**
-   * How long to remember that the step finished. After that, a rerun of the occurrence repeats it. Range: 1,000 to
-   * 31,622,400,000 ms. Default: the maximum, 366 days.
+   * How long a finished step can't be repeated, counted from the occurrence's first step. Until then, a rerun skips the
+   * step, or is rejected if it's too late to resume the occurrence. Range: 1,000 to 31,622,400,000 ms. Default: the
+   * maximum, 366 days.
    *
-   * It must last as long as the occurrence can run again. If the job runs at least once a day and you never rerun an
-   * occurrence that's more than a week old, 14 days is enough.
+   * Each occurrence keeps one small record for this long, so lower it for a frequent job. It must last as long as anything
+   * can deliver the occurrence again.
    */
   readonly keepForMs?: number;
   /**
@@ -48,17 +53,20 @@ export interface StepOptions {
 /**
  * Runs one step of a job once per occurrence, so a retry resumes where the job stopped. Returns the function's result,
  * which is copied and stored as with `once`. If the result can't be stored, the step is still finished, and later
- * attempts get `undefined`.
+ * attempts get a placeholder object. They can ignore it, but reading from it throws a `HoldfastError` (`refused`).
+ *
+ * The run succeeds only if every step that it called has finished. You can catch a step's error to go on with the other
+ * steps, or to retry it under the same name. If a step is optional, or has a fallback or a refund, handle the error
+ * inside its function. The run waits for steps that are still running, but one that's called after the run has ended throws.
+ *
+ * An occurrence can be resumed for the job's `keepForMs` (at least 7 days) plus a day, and at most 365 days. Its first step
+ * fixes that deadline, and nothing moves it, not even `force`.
  *
  * The step uses the job's store, namespace, time limit, and shutdown. If an earlier attempt still holds the step, as
- * after a crash, this call waits for it. A step takes about two requests, which don't count toward `maxRequests`. On
- * Vercel and Lambda, the first one takes two more to record the run's source.
+ * after a crash, this call waits for it. A step takes about two requests, and an occurrence's first step takes two more.
+ * They don't count toward `maxRequests`.
  *
- * Await every step. If one is still running when the job's other work has ended, the run waits for it, and fails if it fails.
- * An earlier failure also fails the run if nothing awaited or caught it. The run can't detect one behind another promise
- * that you didn't await, such as an async `forEach` callback's. A step that's called after the run has ended throws.
- *
- * Steps can run in parallel. If one fails, the run waits for any that have started, so give each step its own timeout. A
+ * Up to 2,000 steps can run in parallel, and more are rejected. If one fails, the run waits for any that have started, so give each step its own timeout. A
  * step counts as unfinished if it returns nothing after any of your code has found `run.signal` aborted. So with parallel
  * steps, check and pass on only each step's own `signal`.
  *
@@ -69,9 +77,9 @@ export interface StepOptions {
  * @throws The error that the function threw or returned. If it returned a failed response or `{ data: null, error }`,
  * the error's `cause` has that value as `response`.
  * @throws The reason from `run.signal`, if it aborted before the step started, or the step saw that and returned nothing.
- * @throws HoldfastError `invalid-argument` for invalid arguments, `unavailable` if the store doesn't respond, or
- * `kind-mismatch` if another source, such as staging, started the occurrence's steps. In these cases, the function
- * didn't run.
+ * @throws HoldfastError `invalid-argument` for invalid arguments; `unavailable` if the store doesn't respond; `refused`
+ * if it's too late to resume the occurrence; or `kind-mismatch` if another source, such as staging, started the
+ * occurrence's steps, or another job uses the same key. In these cases, the function didn't run.
  * @example
  * ```ts
  * await cron.run({ job: "billing", schedule: "0 2 1 * *", timeZone: "UTC" }, async (run) => {
@@ -88,21 +96,22 @@ export function step<T>(
   options: StepOptions = {},
 ): Promise<T> {
   const scope = (run as WithStepScope | undefined)?.[STEP_SCOPE]?.();
-  const result = runOrReplay(scope, run, name, fn, options);
-  return scope ? trackStep(scope, result) : result;
+  if (!scope) return Promise.reject(invalid(USAGE));
+  const label = typeof name === "string" ? name : "";
+  return trackStep(scope, label, () => runOrReplay(scope, run, name, fn, options));
 }
 
+const USAGE =
+  "step needs the run that Holdfast passed to the job, a name, and a function: step(run, name, fn).";
+
 async function runOrReplay<T>(
-  scope: StepScope | undefined,
+  scope: StepScope,
   run: Run,
   name: string,
   fn: (step: StepRun) => T | Promise<T>,
   options: StepOptions,
 ): Promise<T> {
-  if (!scope || typeof fn !== "function")
-    throw invalid(
-      "step needs the run that Holdfast passed to the job, a name, and a function: step(run, name, fn).",
-    );
+  if (typeof fn !== "function") throw invalid(USAGE);
   const { keepForMs = TASK_LIMITS.keepForMs.max, namespace } = checkKnown(
     options,
     ["keepForMs", "namespace"],
@@ -110,33 +119,18 @@ async function runOrReplay<T>(
   );
   if (namespace !== undefined) checkNamespace(namespace);
   checkMs("keepForMs", keepForMs, TASK_LIMITS.keepForMs.min, TASK_LIMITS.keepForMs.max);
-  const key = `${run.job}:${run.occurrence}:${checkText("name", name, TASK_LIMITS.keyLength)}`;
+  const key = stepKey(run, checkText("name", name, TASK_LIMITS.keyLength));
+  if (name === CLAIM_NAME) throw invalid(`the step name ${CLAIM_NAME} is reserved. Choose another.`);
   const keyNamespace = scope.context.namespace?.current() ?? namespace;
   if (keyNamespace === undefined)
     throw invalid(
       "with createCronOver, step needs a namespace that's unique to this app and environment, so that no " +
         'other app gets the same idempotency keys: step(run, name, fn, { namespace: "shop-production" }).',
     );
-  if (scope.hasEnded)
-    throw invalid(
-      `the step ${JSON.stringify(name)} was called after its run had ended, so it didn't start. Await all of the job's ` +
-        "work, and use Promise.allSettled if one part can fail before the others.",
-    );
-  // Otherwise, a loop that reuses a name would skip every item after the first.
-  if (scope.stepNames.has(name)) {
-    const error = invalid(
-      `this run already has a step named ${JSON.stringify(name)}. In a loop over items, add the item's ID to the ` +
-        "name. To retry, keep the name, and either retry one step after it has failed or set the job's backoff option.",
-    );
-    // Catching the error doesn't do the skipped item's work.
-    scope.stepFailures.push({ error, isHandled: () => false });
-    throw error;
-  }
-  scope.stepNames.add(name);
 
-  const runStep = async ({ signal, interrupted }: OnceRun): Promise<T> => {
+  const runStep = async ({ signal, attempt, interrupted }: OnceRun): Promise<T> => {
     const idempotencyKey = await deriveIdempotencyKey(keyNamespace, key);
-    const result = await fn({ signal, interrupted, idempotencyKey });
+    const result = await fn({ signal, attempt, interrupted, idempotencyKey });
     const failure = findFailure(result);
     // A wrapper would send a `FailedResponse` to the scheduler as the job's own response.
     if (failure instanceof FailedResponse)
@@ -147,71 +141,11 @@ async function runOrReplay<T>(
     return result;
   };
 
-  scope.sourceCheck ??= claimSteps(scope, run, Math.max(keepForMs, scope.plan.params.keepForMs));
-  const outcome = await scope.sourceCheck
-    .then(() => runWithinJob(scope, run.signal, key, runStep, keepForMs))
-    .catch((error: unknown) => {
-      scope.stepNames.delete(name);
-      throw error;
-    });
+  const outcome = await runWithinJob(scope, run, name, await claimSteps(scope, run, keepForMs), runStep);
   if (outcome.resultDropped === undefined) return outcome.result;
-  console.warn(`holdfast: retries get undefined from the step ${key}, because ${outcome.resultDropped}.`);
-  return outcome.outcome === "ran" ? outcome.result : (undefined as T);
-}
-
-/**
- * An occurrence's steps belong to the first source that starts one, so that source is stored like a step's result.
- * Otherwise, production could retry an occurrence that failed in staging, and skip the steps that staging had finished.
- */
-async function claimSteps(scope: StepScope, run: Run, keepForMs: number): Promise<void> {
-  const source = scope.plan[RUN_SOURCE];
-  if (!source) return;
-  const key = `${run.job}:${run.occurrence}:holdfastSource`;
-  const { result } = await runWithinJob(
-    scope,
-    run.signal,
-    key,
-    async () => addSource(null, source),
-    keepForMs,
+  if (outcome.outcome === "remembered") return createPlaceholder(`the step ${JSON.stringify(name)}`) as T;
+  console.warn(
+    `holdfast: a retry can't use the result of the step ${key}, because ${outcome.resultDropped}.`,
   );
-  rejectOtherSource(scope.context, run, source, result);
-}
-
-/** Checks `reason` and gives `once` its own signal, because a read of `aborted` counts as the app seeing the abort. */
-async function runWithinJob<T>(
-  scope: StepScope,
-  jobSignal: AbortSignal,
-  key: string,
-  fn: (run: OnceRun) => Promise<T>,
-  keepForMs: number,
-): Promise<OnceOutcome<T>> {
-  const once = createStepClient(scope.context);
-  const controller = new AbortController();
-  const stopListening = onAbort(jobSignal, () => {
-    controller.abort(jobSignal.reason);
-    // Release the step's lock along with the job's, even if the function hangs.
-    if (isAbortedByClose(jobSignal)) scope.context.background(once.close({ until: controller.signal }));
-  });
-  try {
-    if (jobSignal.reason !== undefined) throw jobSignal.reason;
-    return await once(key, fn, { ...inheritLimits(scope), keepForMs, signal: controller.signal });
-  } catch (error) {
-    // The job isn't done, even if it catches this error to go on with its other steps.
-    if (jobSignal.reason !== undefined) noteSkippedWork(jobSignal);
-    throw error;
-  } finally {
-    stopListening();
-  }
-}
-
-function inheritLimits({ context, plan, endsAt }: StepScope): Omit<OnceOptions, "keepForMs"> {
-  const { min, max } = TASK_LIMITS.lockAtMostForMs;
-  const remainingMs = Math.min(Math.max(Math.ceil(endsAt - context.clock.now()), min), max);
-  return {
-    lockAtMostForMs: remainingMs,
-    waitMs: remainingMs,
-    // The lock service can lower a default TTL to its limit, but it rejects a chosen one.
-    ...(!plan.isTtlDefault && { ttlMs: Math.min(plan.ttlMs, remainingMs) }),
-    graceMs: plan.graceMs,
-  };
+  return outcome.result;
 }

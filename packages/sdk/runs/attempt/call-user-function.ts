@@ -7,7 +7,7 @@ import { isAbortedByClose } from "../../core/lease/lease-state.ts";
 import { findFailure, findThrownSuccess } from "../results/detect-failure.ts";
 import type { ThrownRedirectOr404 } from "../results/thrown-redirect-or-404.ts";
 import type { Attempt, TaskPlan } from "./task-plan.ts";
-import { hasStoppedEarly, watchForEarlyStop } from "./watch-for-early-stop.ts";
+import { hasSkippedWork, hasStoppedEarly, watchForEarlyStop } from "./watch-for-early-stop.ts";
 
 export type CallOutcome<T> =
   | { readonly state: "succeeded"; readonly result: T | ThrownRedirectOr404 }
@@ -51,7 +51,10 @@ export async function callUserFunction<T>(
     remainingMs: () => take(lease).remainingMs(),
   };
   const failWith = (error: unknown): CallOutcome<T> => ({
-    state: lease.signal.aborted || isAbortedByClose(callerSignal) ? "abandoned" : "failed",
+    state:
+      lease.signal.aborted || isAbortedByClose(callerSignal) || hasSkippedWork(signal)
+        ? "abandoned"
+        : "failed",
     error,
   });
 

@@ -31,7 +31,7 @@ interface ErrorFields {
 }
 
 /** Never throws. */
-export function formatError(error: unknown): string {
+export function formatError(error: unknown, maxLength: number = TASK_LIMITS.errorLength): string {
   const messageParts: string[] = [];
   try {
     messageParts.push(redactSecrets(describeError(error)) || "Error");
@@ -42,7 +42,7 @@ export function formatError(error: unknown): string {
   if (messageParts.length === 0) return "an error with no message";
   if (messageParts.length > MAX_SHOWN_ERRORS)
     messageParts.splice(MAX_SHOWN_ERRORS / 2, messageParts.length - MAX_SHOWN_ERRORS, "; …");
-  return truncateParts(messageParts, TASK_LIMITS.errorLength);
+  return truncateParts(messageParts, maxLength);
 }
 
 function describeError(error: unknown): string {

@@ -47,6 +47,8 @@ export interface TaskPlan {
   readonly signal: AbortSignal | undefined;
   /** The original `signal` option, which also aborts a running function. */
   readonly callerSignal: AbortSignal | undefined;
+  /** Returns the text to record for a failed attempt. Must not throw. Default: `formatError`. */
+  readonly formatFailure?: (error: unknown) => string;
   /** Called when the first attempt starts. `previousAt` is the latest scheduled time that started before this one. */
   readonly onFirstAttempt?: (attempt: number, previousAt: number | null) => void;
 }
@@ -63,8 +65,8 @@ export interface Attempt {
   readonly lease: Lease;
   /**
    * Aborts when the lease is lost (after `lockAtMostForMs` at the latest), at the `close()` deadline, or when the
-   * caller's signal aborts. If your function finds it aborted and returns nothing, the run counts as interrupted. If
-   * it returns a value, it succeeded, except at the `close()` deadline.
+   * caller's signal aborts. A job that finds it aborted counts as interrupted, whatever it returns. So does a `once`
+   * function that then returns nothing. If that function returns a value, it succeeded, except at the `close()` deadline.
    */
   readonly signal: AbortSignal;
   /** When this attempt started, according to the local clock. */

@@ -9,14 +9,18 @@ export function hasSeenAbort(signal: AbortSignal): boolean {
   return seenAborts.has(signal);
 }
 
-/** Notes that an abort kept part of a run from finishing, although its function didn't check this signal. */
+/** Notes that an abort kept part of a run from finishing, so the run counts as interrupted. */
 export function noteSkippedWork(runSignal: AbortSignal): void {
   signalsWithSkippedWork.add(runSignal);
 }
 
+export function hasSkippedWork(runSignal: AbortSignal): boolean {
+  return signalsWithSkippedWork.has(runSignal);
+}
+
 /** Whether a function stopped for its run's signal, and then returned nothing. */
 export function hasStoppedEarly(result: unknown, runSignal: AbortSignal): boolean {
-  return result === undefined && (seenAborts.has(runSignal) || signalsWithSkippedWork.has(runSignal));
+  return result === undefined && (hasSeenAbort(runSignal) || hasSkippedWork(runSignal));
 }
 
 /** Notes when a check of either signal finds it aborted. Both must come from `guardSignal`. */

@@ -1,5 +1,6 @@
 import { onAbort } from "../../../core/abort-signals.ts";
 import { invalid } from "../../../core/errors.ts";
+import { isPlaceholder } from "../../../runs/results/unstored-result.ts";
 import type { WithRun } from "../attach-run-property.ts";
 import { overrideMethods } from "../override-methods.ts";
 
@@ -32,6 +33,8 @@ export async function callHandler<Event, Context, Result>(
     if (typeof returnValue?.then === "function") returnValue.then(resolve, reject);
     else onAbort(context.run.signal, () => reject(handlerUnfinishedError()));
   });
+  // Lambda would fail to serialize it, although the work is done.
+  if (isPlaceholder(result)) return undefined;
   const { statusCode: status } = Object(result) as { readonly statusCode?: unknown };
   if (typeof status === "number" && status >= 400)
     throw new Error(`the handler returned statusCode ${status}.`);

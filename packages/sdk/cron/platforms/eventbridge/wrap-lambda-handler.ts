@@ -1,10 +1,9 @@
 import { raceTimeout, systemClock } from "../../../core/clock.ts";
 import { HoldfastError, invalid } from "../../../core/errors.ts";
 import { checkObject } from "../../../core/validate-arguments.ts";
-import { hasStoppedEarly } from "../../../runs/attempt/watch-for-early-stop.ts";
 import { findFailure } from "../../../runs/results/detect-failure.ts";
 import type { Outcome } from "../../job/delivery-outcome.ts";
-import { awaitSteps } from "../../job/step-scope.ts";
+import { requireFinished } from "../../job/unfinished-work.ts";
 import { attachRunProperty } from "../attach-run-property.ts";
 import { createInvocationHandler } from "../create-invocation-handler.ts";
 import type { CronHandlerOptions } from "../handler-options.ts";
@@ -34,7 +33,7 @@ export type { LambdaContext };
  * synchronous handler `async`. Otherwise, there's no way to tell whether its work has finished, and the invocation
  * fails just before the timeout.
  *
- * The invocation fails, so that Lambda retries it, if the handler throws, stops early for its signal, or returns a
+ * The invocation fails, so that Lambda retries it, if the handler throws, leaves work unfinished, or returns a
  * failure, such as a `statusCode` of 400 or higher. It also fails if the database is unavailable, or if another run
  * holds the lock for more than half of the remaining time or until `schedule` next fires. With `overlap: "skip"`, an
  * invocation that finds another occurrence running returns `undefined` instead. That also drops a failed run's retry, or
@@ -121,14 +120,11 @@ export function withEventBridge<
     try {
       return (await new Promise<unknown>((resolve, reject) => {
         const outcomePromise = handleInvocation(invocation, async (run, awaitStream) => {
-          const result = await awaitStream(
-            await callHandler(handler, event, attachRunProperty(context, run)),
-          );
-          if (findFailure(result)) return result;
-          await awaitSteps(run);
+          const work = callHandler(handler, event, attachRunProperty(context, run)).then(awaitStream);
+          const result = await requireFinished(run, work);
           // Resolve before the success is recorded, because recording may take longer than Lambda has left. The
           // `finally` block waits for it while there's time.
-          if (!hasStoppedEarly(result, run.signal)) resolve(result);
+          if (!findFailure(result)) resolve(result);
           return result;
         }).then((outcome) => checkOutcome(outcome, options));
         backgroundWork.push(outcomePromise.then((outcome) => resolve(resultIfAny(outcome)), reject));

@@ -2,9 +2,9 @@ import { processEnv, readVariable } from "../../../core/platform-and-env.ts";
 import { DAY_MS, MINUTE_MS } from "../../../runs/limits-and-validation.ts";
 import type { NotInferred } from "../../../runs/no-infer.ts";
 import { isResponse } from "../../../runs/results/classify-response.ts";
-import { FailedResponse, findFailure } from "../../../runs/results/detect-failure.ts";
+import { FailedResponse } from "../../../runs/results/detect-failure.ts";
 import { asRedirectOr404 } from "../../../runs/results/thrown-redirect-or-404.ts";
-import { awaitSteps } from "../../job/step-scope.ts";
+import { requireFinished } from "../../job/unfinished-work.ts";
 import { attachRunProperty, type WithRun } from "../attach-run-property.ts";
 import { createInvocationHandler } from "../create-invocation-handler.ts";
 import { findJobName, type JobName, missingNameResponse } from "../job-name.ts";
@@ -118,14 +118,12 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
     };
     let handlerPromise: Promise<unknown> | undefined;
     const pendingOutcome = handleInvocation(invocation, (run, awaitStream) => {
-      handlerPromise = awaitWorkerBackgroundWork(incomingRequest, rest, async (handlerRest) => {
+      const work = awaitWorkerBackgroundWork(incomingRequest, rest, async (handlerRest) => {
         const returnValue = await handler(attachRunProperty(requestOrContext, run), ...handlerRest);
         return awaitStream(pickHandlerResult(returnValue, incomingRequest));
-      }).then(async (result) => {
-        // QStash gets this response whatever the run's outcome, so a step's failure must replace it.
-        if (!findFailure(result)) await awaitSteps(run);
-        return result;
       });
+      // QStash gets the handler's response whatever the run's outcome, so unfinished work must replace it.
+      handlerPromise = requireFinished(run, work);
       return requireSuccess(handlerPromise);
     });
     const response = await pendingOutcome.then(

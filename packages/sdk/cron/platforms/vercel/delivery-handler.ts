@@ -3,6 +3,7 @@ import { processEnv, readVariable } from "../../../core/platform-and-env.ts";
 import { MINUTE_MS } from "../../../runs/limits-and-validation.ts";
 import { isResponse } from "../../../runs/results/classify-response.ts";
 import { findFailure } from "../../../runs/results/detect-failure.ts";
+import { requireFinished } from "../../job/unfinished-work.ts";
 import type { AwaitStream } from "../await-returned-stream.ts";
 import { createInvocationHandler, type ScheduledRun } from "../create-invocation-handler.ts";
 import type { CronHandlerOptions } from "../handler-options.ts";
@@ -27,7 +28,7 @@ const RERUN_HINT =
   "the latest scheduled run already succeeded, so the job didn't run. To rerun it manually, call " +
   "this route with the secret and without the x-vercel-cron-schedule and x-vercel-schedule-expression headers.";
 
-type JobCallback = (run: ScheduledRun, awaitStream: AwaitStream) => unknown;
+type JobCallback = (run: ScheduledRun, awaitStream: AwaitStream) => Promise<unknown>;
 
 /** Runs the work for one request unless it's a duplicate, and returns a response describing the outcome. */
 type DeliveryHandler<Args> = (
@@ -92,7 +93,11 @@ export function createDeliveryHandler<Args extends unknown[]>(
       reportedTimeLimit: findVercelTimeLimit(),
     };
     const outcome = await handleInvocation(invocation, (scheduledRun, awaitStream) =>
-      runAttempt(adapter, () => callback(scheduledRun, awaitStream), retryController),
+      awaitAttempt(
+        adapter,
+        requireFinished(scheduledRun, callback(scheduledRun, awaitStream)),
+        retryController,
+      ),
     );
     // Log the error, because the response doesn't include it.
     if ("error" in outcome && !findReturnedResponse(outcome))
@@ -114,18 +119,18 @@ export function createDeliveryHandler<Args extends unknown[]>(
 const AUTH_FAILURE_STATUSES = [401, 403];
 
 /**
- * Runs one attempt, and throws if the work isn't done. This checks the framework's response, which `cron.run` can't
+ * Waits for one attempt, and throws if the work isn't done. This checks the framework's response, which `cron.run` can't
  * see. It also aborts `retryController` if the handler rejects the caller, because `cron.run` would otherwise retry.
  */
-async function runAttempt(
+async function awaitAttempt(
   adapter: RequestAdapter,
-  callback: () => unknown,
+  work: Promise<unknown>,
   retryController: AbortController,
 ): Promise<unknown> {
   const hasFailed = () => (adapter.status() ?? 200) >= 400;
   let result: unknown;
   try {
-    result = await callback();
+    result = await work;
     const failure = findFailure(result);
     if (failure) throw failure;
     if (hasFailed()) throw new Error(`the handler responded with status ${adapter.status()}.`);

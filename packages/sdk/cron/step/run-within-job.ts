@@ -1,0 +1,87 @@
+import { onAbort } from "../../core/abort-signals.ts";
+import { HoldfastError, hasCode } from "../../core/errors.ts";
+import { isAbortedByClose } from "../../core/lease/lease-state.ts";
+import { createOnceFor, createOnceOver, type Once } from "../../once/create-once.ts";
+import type { OnceOptions, OnceOutcome, OnceRun } from "../../once/index.ts";
+import type { RunsClientContext } from "../../runs/client-context.ts";
+import type { Closable } from "../../runs/graceful-shutdown.ts";
+import { TASK_LIMITS } from "../../runs/limits-and-validation.ts";
+import type { Run } from "../job/handle-delivery.ts";
+import type { StepScope } from "../job/step-scope.ts";
+
+/** Never change this: a retry after an upgrade would repeat its finished steps. */
+export function stepKey({ job, occurrence }: Run, name: string): string {
+  return `${job}:${occurrence}:${name}`;
+}
+
+/** Calls `once` for a step, with the job's database, limits, and signal. */
+export async function runWithinJob<T>(
+  scope: StepScope,
+  run: Run,
+  name: string,
+  keepForMs: number,
+  fn: (run: OnceRun) => Promise<T>,
+): Promise<OnceOutcome<T>> {
+  // This checks `reason` and gives `once` its own signal, because a read of `aborted` counts as the job seeing the abort.
+  const { signal: jobSignal } = run;
+  if (jobSignal.reason !== undefined) throw jobSignal.reason;
+  scope.stepClient ??= createStepClient(scope.context);
+  const once = scope.stepClient;
+  const controller = new AbortController();
+  const stopListening = onAbort(jobSignal, () => {
+    controller.abort(jobSignal.reason);
+    // Release the step's lock along with the job's, even if the function hangs.
+    if (isAbortedByClose(jobSignal)) scope.context.background(once.close({ until: controller.signal }));
+  });
+  const key = stepKey(run, name);
+  // Colons can give two jobs the same key, but not with the same lengths.
+  const fingerprint = `${run.job.length} ${run.occurrence.length}`;
+  let hasStarted = false;
+  function start(onceRun: OnceRun): Promise<T> {
+    hasStarted = true;
+    return fn(onceRun);
+  }
+  try {
+    return await once(key, start, {
+      ...inheritLimits(scope),
+      fingerprint,
+      keepForMs,
+      signal: controller.signal,
+    });
+  } catch (error) {
+    throw !hasStarted && hasCode(error, "kind-mismatch") ? sharedKeyError(key, error) : error;
+  } finally {
+    stopListening();
+  }
+}
+
+/**
+ * A step can't use the job's own client, which rejects new calls as soon as `close()` is called, although the job has
+ * until the deadline to finish.
+ */
+function createStepClient({ settings, namespace, clock }: RunsClientContext): Once & Closable {
+  if ("backend" in settings) return createOnceOver(settings.backend, settings.options);
+  const { env: _env, ...options } = settings.options;
+  return createOnceFor("step", { ...options, store: settings.store, namespace: namespace?.current(), clock });
+}
+
+function inheritLimits({ context, plan, endsAt }: StepScope): Omit<OnceOptions, "keepForMs"> {
+  const { min, max } = TASK_LIMITS.lockAtMostForMs;
+  const remainingMs = Math.min(Math.max(Math.ceil(endsAt - context.clock.now()), min), max);
+  return {
+    lockAtMostForMs: remainingMs,
+    waitMs: remainingMs,
+    // The lock service can lower a default TTL to its limit, but it rejects a chosen one.
+    ...(!plan.isTtlDefault && { ttlMs: Math.min(plan.ttlMs, remainingMs) }),
+    graceMs: plan.graceMs,
+  };
+}
+
+function sharedKeyError(key: string, cause: unknown): HoldfastError {
+  return new HoldfastError(
+    "kind-mismatch",
+    `the step didn't run, because another job or occurrence uses the key ${JSON.stringify(key)}. Rename the job or ` +
+      "the occurrence, so that colons don't give them the same key.",
+    { cause },
+  );
+}
