@@ -4,7 +4,8 @@ import { install } from "./workspace.mjs";
 
 // Our scripts set this variable when they install the workspace or pack an existing build.
 if (process.env.HOLDFAST_BUILD !== "later") {
-  install("build");
+  await install("build");
+  console.error("Building the package and its types");
   const { register } = await import("tsx/esm/api");
   register();
   await import("./package/build.ts");

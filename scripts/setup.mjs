@@ -2,7 +2,7 @@
 import { execFileSync } from "node:child_process";
 import { fail, install, run } from "./workspace.mjs";
 
-install("workspace");
+await install("workspace");
 if (
   execFileSync("node", ["--print", "process.features.typescript || ''"], { encoding: "utf8" }).trim() === ""
 )

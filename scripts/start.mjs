@@ -5,7 +5,8 @@ import { once } from "node:events";
 import { execPath, exit } from "node:process";
 import { install, ROOT } from "./workspace.mjs";
 
-install("build");
+await install("build");
+console.error("Building the package");
 await Promise.all([run("scripts/package/build.ts", "--no-types"), run("scripts/start/install-database.ts")]);
 const { register } = await import("tsx/esm/api");
 register();

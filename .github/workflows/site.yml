@@ -22,6 +22,7 @@ jobs:
           node-version: 24
       - id: pages
         uses: actions/configure-pages@v6
+      - run: node scripts/verify-lockfile.mjs
       - run: npm run docs -- build
         env:
           SITE_PATH: ${{ steps.pages.outputs.base_path }}

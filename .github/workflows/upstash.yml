@@ -39,6 +39,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 24
+      - run: node scripts/verify-lockfile.mjs
       # This is a separate step so that install scripts can't see the secrets.
       - run: npm run setup
       - run: npm run verify -- --max-commands 25000

@@ -16,6 +16,7 @@ export function serverInstallDir(nodeModules: string = NODE_MODULES): string {
  * @throws Error explaining why both sources failed.
  */
 export function installRedisServer(nodeModules: string = NODE_MODULES): void {
+  console.error("Installing a Redis server (first run only)");
   const binDir = installFromFirstSource(serverInstallDir(nodeModules));
   const link = join(nodeModules, ".bin/redis-server");
   mkdirSync(join(nodeModules, ".bin"), { recursive: true });

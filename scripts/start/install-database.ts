@@ -5,7 +5,6 @@ import { installRedisServer } from "../installers/redis-server.ts";
 // it. If that fails, the gateway runs Valkey as WebAssembly.
 
 if (!process.env.HOLDFAST_REDIS_SERVER && redisServerPath() === null) {
-  process.stderr.write("Installing a Redis server (first run only)\n");
   try {
     installRedisServer();
   } catch (error) {
