@@ -51,3 +51,25 @@ it.each([0, 60_000])(
     expect([systemClock.now(), vi.getTimerCount()]).toEqual([before, 0]);
   },
 );
+
+it("a timer's promises and setImmediate callbacks run before the next timer, even if both are due together", async () => {
+  onTestFinished(startVirtualTime());
+  const order: string[] = [];
+  setTimeout(() => {
+    setImmediate(() => order.push("immediate"));
+    void Promise.resolve().then(() => order.push("promise"));
+  }, 1000);
+  await new Promise((resolve) => setTimeout(() => resolve(order.push("next timer")), 1000));
+  expect(order).toEqual(["promise", "immediate", "next timer"]);
+});
+
+it("time doesn't advance by itself while a test advances it, and resumes afterward", async () => {
+  onTestFinished(startVirtualTime());
+  const startedAt = Date.now();
+  const later = new Promise((resolve) => setTimeout(resolve, 60_000));
+  for (let ms = 1; ms <= 10; ms++) setTimeout(() => {}, ms);
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(Date.now() - startedAt).toBe(1000);
+  await later;
+  expect(Date.now() - startedAt).toBe(60_000);
+});

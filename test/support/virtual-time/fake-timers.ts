@@ -3,6 +3,7 @@ import { createRandom, type VirtualTime } from "../../../packages/dev/testing/si
 import { EPOCH_MS } from "../../../packages/dev/testing/simulation/simulated-redis.ts";
 import { systemClock } from "../../../packages/sdk/core/clock.ts";
 import { PROPERTY_SEED } from "../property-seed.ts";
+import { useFastAutoTick } from "./fast-auto-tick.ts";
 
 /** An arbitrary date that no test expects to be in the past. */
 const VIRTUAL_START_TIME_MS = Date.UTC(2030, 0, 1);
@@ -60,6 +61,7 @@ function installFakes(seed: number): () => void {
   vi.advanceTimersByTime(MONOTONIC_GAP_MS);
   advanceMonotonicClockTo((globalScope[LAST_MONOTONIC_MS_KEY] ?? 0) + MONOTONIC_GAP_MS);
   const virtualNow = performance.now.bind(performance);
+  useFastAutoTick();
   vi.setTimerTickMode("nextTimerAsync");
   vi.clearAllTimers = withMonotonicTime(clearAllTimers);
   // These have their own timers, which would use the system clock.
