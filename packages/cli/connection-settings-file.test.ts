@@ -1,22 +1,14 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { afterAll, describe, expect, it } from "vitest";
-import { readConnectionFile } from "./connection-settings-file.ts";
+import { describe, expect, it } from "vitest";
+import { parseConnectionFile } from "./connection-settings-file.ts";
 import type { Failure } from "./failures-and-exit-codes.ts";
-
-const folder = mkdtempSync(join(tmpdir(), "holdfast-encodings-"));
-const file = join(folder, "connection.env");
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 /** Returns the file's variables, or the exit code and message of its rejection. */
 function read(...parts: Uint8Array[]): Record<string, string> | string {
-  writeFileSync(file, Buffer.concat(parts));
   try {
-    return readConnectionFile(file);
+    return parseConnectionFile(Buffer.concat(parts), "connection.env");
   } catch (error) {
     const { exitCode, message } = error as Failure;
-    return `${exitCode} ${message.replace(JSON.stringify(file), "FILE")}`;
+    return `${exitCode} ${message.replace('"connection.env"', "FILE")}`;
   }
 }
 

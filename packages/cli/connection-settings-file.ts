@@ -44,6 +44,11 @@ export function readConnectionFile(file: string): Record<string, string> {
       EXIT.config,
       `--connection: ${JSON.stringify(file)} exceeds the ${MAX_FILE_BYTES / 1_000_000} MB limit. Pass a file of NAME=value lines.`,
     );
+  return parseConnectionFile(bytes, file);
+}
+
+/** Decodes and parses a file's contents. `file` is only used in error messages. */
+export function parseConnectionFile(bytes: Uint8Array, file: string): Record<string, string> {
   const lines = decodeByByteOrderMark(bytes).split(/\r\n?|\n/);
   const lineFailure = (i: number, problem: string) =>
     new Failure(EXIT.config, `--connection: line ${i + 1} of ${JSON.stringify(file)} ${problem}`);
