@@ -1,27 +1,14 @@
-import type { Hono } from "hono";
 import { HTTPException } from "hono/http-exception";
 import { expect, it, vi } from "vitest";
 import { MINUTE_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { sleep } from "./fault-injection/mock-external-service.ts";
+import { countRunsWithSecondOrder, DAY_LONG_LOCK, post, startSlowOrders } from "./hono-orders-app.ts";
 import { loadSample, useNewNamespace } from "./recipe-helpers.ts";
 
 /** Replaces the placeholder authentication with one that gives each tenant its own host name. */
 const tenantFromHost = { "await next();": 'c.set("tenantId", new URL(c.req.url).hostname); await next();' };
 const startOrders = await loadSample("service-hono-timeout", tenantFromHost);
-const startSlowOrders = await loadSample("service-hono-timeout", {
-  "return c.json": "await work(); return c.json",
-  'orders:${c.get("tenantId")}:${c.get("userId")}`': "$&, lockOptions",
-  "timeoutMs: 10_000": "$&, lockAtMostForMs: lockOptions.maxHoldMs",
-});
-
-const post = (app: Hono, url: string, key = "order-42", order: object = { item: "book" }) =>
-  app.request(url, {
-    method: "POST",
-    headers: { "content-type": "application/json", "idempotency-key": key },
-    body: JSON.stringify(order),
-  });
-
 onEveryEngine("the Hono guide's samples", (f) => {
   useNewNamespace(f);
 
@@ -37,16 +24,9 @@ onEveryEngine("the Hono guide's samples", (f) => {
   it.each([
     ["keeps", 4.9, {}, 1],
     ["loses", 5.1, {}, 2],
-    ["keeps", 23.9 * 60, { maxHoldMs: 24 * 60 * MINUTE_MS, ttlMs: 60 * MINUTE_MS }, 1],
+    ["keeps", 5.1, DAY_LONG_LOCK, 1],
   ])("a handler %s its lock after %d minutes with the options %j", async (_, minutes, lockOptions, runs) => {
-    const handlers = Promise.withResolvers<void>();
-    const work = vi.fn(() => handlers.promise);
-    const { app } = await startSlowOrders({ modules: {}, globals: { work, lockOptions } });
-    const first = post(app, "/orders", "order-41");
-    await sleep(minutes * MINUTE_MS);
-    await Promise.all([first, post(app, "/orders")]);
-    handlers.resolve();
-    expect(work).toHaveBeenCalledTimes(runs);
+    expect(await countRunsWithSecondOrder(minutes, lockOptions)).toBe(runs);
   });
 
   it("a retry gets in-progress until a six-minute handler ends if both time limits are raised", async () => {

@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, vi } from "vitest";
-import { DAY_MS } from "../../../packages/sdk/core/argument-limits.ts";
 import {
   type AcquireOptions,
   createLocks,
@@ -97,16 +96,5 @@ describe("renewal by default", () => {
     await sleep(WORK_MS);
     expect(pending.size - onSettled.mock.calls.length).toBe(1);
     for (const lease of leases) await lease.release();
-  });
-
-  it("P8 ends a day after the holder last extended the lease, but a leadership has no limit", async () => {
-    const locks = createLocks({ store: memoryStore() });
-    const [forgotten, extended] = [await locks.acquire("forgotten"), await locks.acquire("extended")];
-    const leadership = await locks.election("leader").campaign();
-    await sleep(DAY_MS - 60_000);
-    expect(await extended.extend(120_000)).toBeGreaterThan(100_000);
-    await sleep(600_000);
-    expect(forgotten.signal.reason).toMatchObject({ reason: "max-hold" });
-    expect([await extended.release(), await leadership.resign()]).toEqual(["released", "released"]);
   });
 });

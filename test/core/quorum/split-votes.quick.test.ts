@@ -1,90 +1,21 @@
 import { describe, expect, it, vi } from "vitest";
 import { Lock } from "../../../packages/sdk/compat/upstash-lock/index.ts";
-import {
-  createLocks,
-  type Locks,
-  LockTimeoutError,
-  lockedIfPossible,
-  quorumStore,
-  type Store,
-} from "../../../packages/sdk/core/index.ts";
+import { createLocks, lockedIfPossible, quorumStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
 import { withRewrittenScripts } from "../../support/lua-script-rewriter.ts";
 import { captureWarnings, sleep } from "../fail-open/outage-and-outcome-helpers.ts";
-import { DOWN, UNAVAILABLE, useVirtualQuorum } from "./support/virtual-quorum.ts";
+import { CALLS, type Links, useQuorumOverLinks } from "./support/quorum-over-links.ts";
+import { DOWN, UNAVAILABLE } from "./support/virtual-quorum.ts";
 
-const { connect, nodes: servers, singleNode } = useVirtualQuorum();
+const { connect, connectOver, nodes: servers, singleNode } = useQuorumOverLinks();
 captureWarnings();
-
-/** The one-way latency to each node, in milliseconds. */
-type Links = readonly (number | "down")[];
-
-/** Creates a client that records the scripts it sends. */
-function connectOver(
-  links: Links,
-  extraDelayMs: (script: string, node: number) => { request?: number; reply?: number } = () => ({}),
-): { locks: Locks; requests: string[] } {
-  const requests: string[] = [];
-  const nodes = links.map((link, i): Store => {
-    const store = connect(link === "down" ? { [i]: DOWN } : {}, { nodeCount: 4 }).stores[i] as Store;
-    const travel = (extraMs = 0) => sleep(link === "down" ? 0 : link + extraMs);
-    return {
-      async run(script, ...rest) {
-        requests.push(script.name);
-        const { request, reply } = extraDelayMs(script.name, i);
-        await travel(request);
-        return store.run(script, ...rest).finally(() => travel(reply));
-      },
-    };
-  });
-  return { locks: createLocks({ store: quorumStore(nodes) }), requests };
-}
 
 /** Leaves votes on two nodes, as two callers do if they crash during a split vote. */
 async function leaveOrphanVotes(name: string, ttlMs = 30_000): Promise<void> {
   for (const node of [0, 1]) await singleNode(node).acquire(name, { ttlMs });
 }
 
-function nullIfHeld(error: unknown): null {
-  if (error instanceof LockTimeoutError) return null;
-  throw error;
-}
-
-const CALLS: Record<string, (locks: Locks, name: string) => Promise<unknown>> = {
-  tryAcquire: (locks, name) => locks.tryAcquire(name),
-  "unfair acquire": (locks, name) => locks.acquire(name, { waitMs: 0, fair: false }).catch(nullIfHeld),
-  acquireAll: (locks, name) => locks.acquireAll([name, `${name}-2`], { waitMs: 0 }).catch(nullIfHeld),
-};
-
-// biome-ignore format: one layout per line
-const LAYOUTS: Record<string, Links[]> = {
-  "each is closest to a different node": [[1, 20, 20], [20, 1, 20], [20, 20, 1]],
-  "a node is down": [[1, 20, "down"], [20, 1, "down"]],
-  "only the loser waits for the deciding vote": [[1, 3, 60], [20, 1, 70]],
-  "four nodes are tied": [[1, 1, 20, 20], [20, 20, 1, 1]],
-};
-
 describe.each(Object.entries(CALLS))("%s on a quorum, without waiting", (_, call) => {
-  it.each(Object.entries(LAYOUTS))(
-    "never has two winners and rarely stays split if %s",
-    async (_, layout) => {
-      let undecidedRounds = 0;
-      for (let round = 0; round < 10; round++) {
-        const outcomes = await Promise.allSettled(
-          layout.map((links) => call(connectOver(links).locks, `a${round}`)),
-        );
-        const winners = outcomes.filter((outcome) => outcome.status === "fulfilled" && outcome.value);
-        const failures = outcomes.filter((outcome) => outcome.status === "rejected");
-        for (const { reason } of failures) expect(reason).toMatchObject(UNAVAILABLE);
-        expect(winners.length).toBeLessThanOrEqual(1);
-        if (failures.length > 0) undecidedRounds++;
-        else expect(winners).toHaveLength(1);
-      }
-      // Retry delays are random, so callers can collide on every try. Without retries, a tie is never decided.
-      expect(undecidedRounds).toBeLessThanOrEqual(1);
-    },
-  );
-
   it("rejects with unavailable within 40 requests if the vote stays split", async () => {
     await leaveOrphanVotes("a");
     const { locks, requests } = connectOver([5, 5, 5]);
@@ -176,22 +107,6 @@ it("a short lease is granted promptly and with most of its TTL after a split vot
     expect((await call)?.remainingMs()).toBeGreaterThan(400);
     // The slowest vote takes 300 ms, the backoff up to 150 ms, and the second try and the extension 60 ms each.
     expect(Date.now() - startedAt).toBeLessThan(600);
-  }
-});
-
-it("two distant callers settle a split vote in lockedIfPossible's two tries if a node is unresponsive", async () => {
-  const layout: Links[] = [
-    [1, 110, 5000],
-    [110, 1, 5000],
-  ];
-  for (let round = 0; round < 10; round++) {
-    const work = vi.fn(() => sleep(1000));
-    await Promise.all(
-      layout.map((links) =>
-        lockedIfPossible(connectOver(links).locks, `a${round}`, { waitMs: 0 }, work).catch(nullIfHeld),
-      ),
-    );
-    expect(work).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ name: `a${round}` }));
   }
 });
 

@@ -1,4 +1,4 @@
-import { expect, it, vi } from "vitest";
+import { expect, it, onTestFinished, vi } from "vitest";
 import { systemClock } from "../../core/index.ts";
 import { createClient } from "../create-client.ts";
 import { type GetToken, tokenFromProvider } from "./auth-tokens.ts";
@@ -115,6 +115,8 @@ it.each([
 ])(
   "if getToken %s, the call rejects with an unavailable error that mentions getToken",
   async (_, getToken, text) => {
+    vi.useFakeTimers().setTimerTickMode("nextTimerAsync");
+    onTestFinished(() => void vi.useRealTimers());
     const { client, asked } = clientOf(getToken as GetToken);
     const error = await client.acquire("x", { waitMs: 1000 }).catch((error) => error);
     expect(error).toMatchObject({ code: "unavailable", message: expect.stringContaining(text) });

@@ -1,4 +1,4 @@
-import { expect, test, vi } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { restStore } from "./rest-store.ts";
 import { traitsOf } from "./server-capabilities.ts";
 import { KEY_LOCKING, type Script } from "./store.ts";
@@ -92,6 +92,8 @@ test("a waiting call sends the script source itself if another call's EVAL gets 
 });
 
 test("only one concurrent call sends the script source, even if the first request is slow", async () => {
+  vi.useFakeTimers().setTimerTickMode("nextTimerAsync");
+  onTestFinished(() => void vi.useRealTimers());
   const { commands, fetch } = server({ knowsFlag: true });
   let requests = 0;
   const slowAtFirst: typeof fetch = async (url, init) => {

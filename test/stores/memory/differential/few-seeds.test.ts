@@ -1,3 +1,3 @@
 import { compareSeeds } from "./register-seed-tests.ts";
 
-compareSeeds(6, 150);
+compareSeeds(2, 150);

@@ -1,9 +1,9 @@
 import { expect, it, vi } from "vitest";
-import { onRealEngine } from "../../support/fixture.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 
 const messageOf = (wait: Promise<unknown>) => wait.then(String, (error) => error.message);
 
-onRealEngine("the error of a wait that times out", (f) => {
+onEveryEngine("the error of a wait that times out", (f) => {
   it("reports heldForMs and freeInMs as of the timeout, not as of the last response", async () => {
     const name = f.name();
     const began = performance.now();
