@@ -1,4 +1,4 @@
-import { mkdirSync, rmSync, symlinkSync } from "node:fs";
+import { existsSync, mkdirSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { installFromConda } from "./redis-from-conda.ts";
@@ -16,8 +16,10 @@ export function serverInstallDir(nodeModules: string = NODE_MODULES): string {
  * @throws Error explaining why both sources failed.
  */
 export function installRedisServer(nodeModules: string = NODE_MODULES): void {
-  console.error("Installing a Redis server (first run only)");
-  const binDir = installFromFirstSource(serverInstallDir(nodeModules));
+  const home = serverInstallDir(nodeModules);
+  // pnpm removes the link when it completes a partial install, and restoring that takes no time.
+  if (!existsSync(home)) console.error("Installing a Redis server (first run only)");
+  const binDir = installFromFirstSource(home);
   const link = join(nodeModules, ".bin/redis-server");
   mkdirSync(join(nodeModules, ".bin"), { recursive: true });
   rmSync(link, { force: true });

@@ -11,6 +11,7 @@ import {
   type Store,
 } from "../../../../packages/sdk/core/index.ts";
 import { TOKEN } from "../../../support/fixture.ts";
+import { dropLeftoverTimers } from "../../../support/virtual-time/leftover-timers.ts";
 import { type LockGateway, startVirtualGateway } from "../../../support/virtual-time/socketless-gateway.ts";
 import { ALWAYS, sleep } from "../../fail-open/outage-and-outcome-helpers.ts";
 
@@ -48,7 +49,8 @@ export function useVirtualQuorum(): VirtualQuorum {
     for (let i = 0; i < 4; i++) nodes.push(await startVirtualGateway(TOKEN));
   });
   beforeEach(async () => {
-    // Let the previous test's background requests end.
+    // Stop the previous test's renewals and retries, and let its last requests end.
+    dropLeftoverTimers();
     await sleep(2 * MAX_TTL_MS);
     for (const node of nodes) await node.command("FLUSHALL");
     await foundQuorum(connect({}, { nodeCount: 4 }).stores);
