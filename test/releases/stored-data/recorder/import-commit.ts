@@ -2,6 +2,7 @@ import { existsSync, globSync, readFileSync } from "node:fs";
 import { stripTypeScriptTypes } from "node:module";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
+import type * as gitHub from "../../../../packages/cli/commands/github-actions.ts";
 import type * as commands from "../../../../packages/sdk/core/commands/index.ts";
 import type * as core from "../../../../packages/sdk/core/index.ts";
 import type * as cron from "../../../../packages/sdk/cron/index.ts";
@@ -19,7 +20,7 @@ import {
   releaseImportPaths,
 } from "../../../support/build-releases.ts";
 
-/** A commit's public exports. They have today's types, so an older commit lacks some of them. */
+/** A commit's public exports and its CLI's GitHub source. They have today's types, so an older commit lacks some of them. */
 export type Build = typeof core &
   typeof commands &
   typeof cron &
@@ -28,7 +29,8 @@ export type Build = typeof core &
   typeof middleware &
   typeof once &
   typeof durableObject &
-  typeof service;
+  typeof service &
+  typeof gitHub;
 
 const SUBPATHS = [
   "commands",
@@ -47,11 +49,17 @@ const IMPORT_PATHS = [
   ...SUBPATHS.flatMap((subpath) => [`holdfast/${subpath}`, `@holdfast/${subpath}`]),
 ];
 
+/** The CLI has no import path, so this is relative to a commit's sources. */
+const GITHUB_MODULE = "packages/cli/commands/github-actions.ts";
+
 /** Builds a commit from Git, whichever layout the repository had then. */
 export async function importCommit(commit: string): Promise<Build> {
   // Inside the releases' dependencies, so that imports resolve to them.
   const folder = join(RELEASE_DEPENDENCIES_DIR, ".recorded", commit);
-  await bundleModules({ index: IMPORT_PATHS }, await findImportPaths(commit), folder);
+  const entryPoints = await findImportPaths(commit);
+  const gitHubFile = join(extractReleaseSources(commit), GITHUB_MODULE);
+  if (existsSync(gitHubFile)) entryPoints[GITHUB_MODULE] = gitHubFile;
+  await bundleModules({ index: [...IMPORT_PATHS, GITHUB_MODULE] }, entryPoints, folder);
   return import(pathToFileURL(join(folder, "index.js")).href);
 }
 

@@ -1,3 +1,4 @@
+import { GITHUB_SCENARIOS } from "./github.ts";
 import { JOB_SCENARIOS } from "./jobs.ts";
 import { LOCK_SCENARIOS } from "./locks.ts";
 import { QUEUE_SCENARIOS } from "./queues.ts";
@@ -16,4 +17,5 @@ export const SCENARIOS = {
   ...RESULT_SCENARIOS,
   ...SERVICE_SCENARIOS,
   ...STEP_AND_SOURCE_SCENARIOS,
+  ...GITHUB_SCENARIOS,
 };
