@@ -16,7 +16,7 @@ const LOOPBACK_HOSTS = ["localhost", "127.0.0.1", "[::1]"];
 
 /**
  * Calls lock service routes that the client has no methods for. Writes have an Idempotency-Key in case a proxy
- * resends them. Never retries.
+ * resends them.
  *
  * @throws Failure if the service URL or API key isn't set.
  */

@@ -6,8 +6,8 @@ import { decodeTaggedJson, encodeTaggedJson } from "./type-preserving-json.ts";
 //
 // The two sides can run different versions during a deployment, or if the Durable Object class belongs to another
 // Worker. Every request and response therefore includes its protocol version, and each side rejects versions newer than
-// its own. Increment the version if older code would misinterpret a call or reply. Keep responding to older callers in
-// the version that they use.
+// its own. Increment the version if older code would misinterpret a call or reply. Keep responding to the last
+// release's callers in the version that they use.
 
 export const PROTOCOL_VERSION = 1;
 export const VERSION_HEADER = "holdfast-protocol";
