@@ -1,10 +1,13 @@
 import { afterEach, expect, it, vi } from "vitest";
+import { createLocks } from "../../../packages/sdk/core/index.ts";
 import {
   type CronRunOptions,
   createCron,
+  createCronOver,
   createOnce,
   type Run,
   step,
+  storeCommands,
 } from "../../../packages/sdk/cron/index.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
@@ -79,6 +82,13 @@ onEveryEngine("an occurrence's deadline", () => {
     expect(await peek("holdfastSource")).toBe("free");
   });
 
+  it("lasts as long as the occurrence's record if the step's keepForMs is shorter", async () => {
+    const { deliver, peek } = startBilling({ keepForMs: MINUTE_MS });
+    await expect(deliver()).rejects.toThrow("declined");
+    await pass(6 * DAY_MS);
+    expect(await peek("holdfastSource")).toBe("remembered");
+  });
+
   it("doesn't let a step repeat because the first step had a shorter keepForMs", async () => {
     const [cron, charge] = [createCron({ store: memoryStore() }), vi.fn()];
     async function job(run: Run) {
@@ -124,6 +134,24 @@ onEveryEngine("steps in the database", (f) => {
     },
   );
 
+  it("can be retried after an outage kept the first one from starting", async () => {
+    const { cron } = cronClient(f);
+    const liveFetch = fetch;
+    const job: Job = async (run) => {
+      const fetchSpy = vi
+        .spyOn(globalThis, "fetch")
+        .mockImplementation((url, init) =>
+          String(init?.body).includes("holdfastSource")
+            ? Promise.reject(new TypeError("fetch failed"))
+            : liveFetch(url, init),
+        );
+      await expect(step(run, "charge", () => {})).rejects.toMatchObject({ code: "unavailable" });
+      fetchSpy.mockRestore();
+      await step(run, "charge", () => {});
+    };
+    expect(await cron.run({ job: f.name(), occurrence: "1" }, job)).toMatchObject({ outcome: "ran" });
+  });
+
   it("share their renewal requests", async () => {
     const { cron } = cronClient(f);
     const fetchSpy = vi.spyOn(globalThis, "fetch");
@@ -143,14 +171,24 @@ onEveryEngine("steps in the database", (f) => {
   });
 });
 
-it("rejects a step while 2,000 are in progress, but not once one has ended", async () => {
-  const overLimit = vi.fn();
+it.each([
+  [2000, () => createCron({ store: memoryStore() })],
+  [
+    500,
+    (store = memoryStore()) =>
+      createCronOver({
+        commands: storeCommands(store, "app"),
+        locks: createLocks({ store, namespace: "app" }),
+      }),
+  ],
+])("rejects a step while %i are in progress, but not once one has ended", async (limit, createClient) => {
+  const [overLimit, options] = [vi.fn(), { namespace: "app" }];
   const job: Job = async (run) => {
-    const steps = Array.from({ length: 2000 }, (_, i) => step(run, `tenant:${i}`, () => {}));
-    await expect(step(run, "extra", overLimit)).rejects.toThrow("at most 2000 steps");
+    const steps = Array.from({ length: limit }, (_, i) => step(run, `tenant:${i}`, () => {}, options));
+    await expect(step(run, "extra", overLimit, options)).rejects.toThrow(`at most ${limit} steps`);
     await steps[0];
-    await step(run, "extra", overLimit);
+    await step(run, "extra", overLimit, options);
   };
-  expect(await createCron({ store: memoryStore() }).run(TASK, job)).toMatchObject({ outcome: "ran" });
+  expect(await createClient().run(TASK, job)).toMatchObject({ outcome: "ran" });
   expect(overLimit).toHaveBeenCalledOnce();
 });

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { HoldfastError } from "../../../packages/sdk/core/index.ts";
 import { createCron, type Run, step } from "../../../packages/sdk/cron/index.ts";
 import { TASK_LIMITS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
@@ -21,7 +22,7 @@ beforeEach(() => {
 });
 afterEach(() => void vi.restoreAllMocks().unstubAllEnvs());
 
-describe.each(DELIVERIES)("%s", (_, deliver) => {
+describe.each(DELIVERIES)("%s", (name, deliver) => {
   it("fails a job that catches each tenant's error, and then bills only the rest", async () => {
     const [options, billed] = [newOptions(), [] as string[]];
     const billAllBut = (broken?: string) => async (run: Run) => {
@@ -64,11 +65,17 @@ describe.each(DELIVERIES)("%s", (_, deliver) => {
     expect(await isSuccess(deliver(job, { ...newOptions(), signal: controller.signal }))).toBe(true);
   });
 
-  it("finishes a retry that only returns a result that couldn't be stored", async () => {
+  it.each([
+    ["alone", (result: unknown) => result],
+    ["in a summary", (result: unknown) => ({ results: [result] })],
+  ])("finishes a retry that returns an unstored result %s", async (_, summarize) => {
     const options = newOptions();
     const connect = (run: Run) => step(run, "connect", () => new WeakMap(), STEP_OPTIONS);
     expect(await isSuccess(deliver((run) => connect(run).then(decline), options))).toBe(false);
-    expect(await isSuccess(deliver(connect, options))).toBe(true);
+    const delivery = deliver((run) => connect(run).then(summarize), options);
+    expect(await isSuccess(delivery)).toBe(true);
+    // Lambda serializes what the handler returns.
+    if (name === "withEventBridge") expect(await delivery).toBeUndefined();
   });
 });
 
@@ -115,6 +122,26 @@ describe("a run's error", () => {
     expect((await cron.status()).jobs).toMatchObject([{ error: error.message }]);
   });
 
+  it("has the cause that happened first, even if another step was called first", async () => {
+    const record = await recordOf(async (run) => {
+      const slow = step(run, "slow", () => fast.catch(throwing("later")));
+      const fast = step(run, "fast", decline);
+      await Promise.allSettled([slow, fast]);
+    });
+    expect(record?.error).toMatch(/^2 steps didn't finish \("fast", "slow"\): Error: declined/);
+  });
+
+  it("keeps the class and code of a Holdfast error that a step threw, but not its result", async () => {
+    const cause = Object.assign(new HoldfastError("kind-mismatch", "the step's own"), { result: "partial" });
+    const job: Job = (run) => failAll(run, ["a"], () => Promise.reject(cause));
+    const error = await createCron(newOptions())
+      .run(TASK, job)
+      .catch((thrown: unknown) => thrown);
+    expect(error).toBeInstanceOf(HoldfastError);
+    expect(error).toMatchObject({ code: "kind-mismatch", cause });
+    expect(error).not.toHaveProperty("result");
+  });
+
   it("is the job's own if it threw one, and the record has both", async () => {
     const [cron, own] = [createCron(newOptions()), new Error("2 tenants failed")];
     await expect(
@@ -158,6 +185,7 @@ describe("a result that couldn't be stored", () => {
   it.each<[string, (list: typeof users) => unknown]>([
     ["reads a field", (list) => list?.length],
     ["iterates", (list) => [...(list ?? [])]],
+    ["checks the type of, and iterates,", (list) => [...(Array.isArray(list) ? list : [])]],
     ["copies", (list) => ({ ...list })],
     ["looks for a field in", (list) => "length" in list],
     ["serializes", (list) => JSON.stringify({ list })],

@@ -12,8 +12,8 @@ export const STEP_SCOPE: unique symbol = /* @__PURE__ */ Symbol.for("holdfast.st
 /** A step's latest try in this attempt. */
 export interface StepTry {
   readonly name: string;
-  state: "running" | "finished" | "failed";
-  error?: unknown;
+  readonly state: "running" | "finished" | "failed";
+  readonly error?: unknown;
 }
 
 /** What an occurrence's first step stores for all of them. */
@@ -32,7 +32,7 @@ export interface StepScope {
   readonly leaseSignal: AbortSignal;
   /** The job's time limit, as a `clock.now()` timestamp. */
   readonly endsAt: number;
-  /** The steps that this attempt has called, in order. The key is the name, unless another step has that name. */
+  /** The steps that this attempt has called. The key is the name, unless another step has that name. */
   readonly steps: Map<string | StepTry, StepTry>;
   /** The steps that the run must wait for. These never reject. */
   readonly runningSteps: Set<Promise<unknown>>;

@@ -16,7 +16,7 @@ const MAX_CAUSE_LENGTH = 300;
 
 const CAUGHT_STEP_ADVICE =
   " Catching a step's error doesn't finish the step. If the step is optional, or has a fallback or a refund, handle " +
-  "the error inside its function. Otherwise, a retry would do both.";
+  "the error inside its function, with plain calls instead of more steps. Otherwise, a retry would do both.";
 const EARLY_STOP_ADVICE =
   " A loop that's meant to run until the deadline needs its own, earlier timer, and an optional last request needs its " +
   "own signal.";

@@ -54,6 +54,7 @@ function tooOldError({ occurrence }: Run, resumeUntil: number): HoldfastError {
   return new HoldfastError(
     "refused",
     `${occurrence} could only be resumed until ${new Date(resumeUntil).toISOString()}, and its finished steps may ` +
-      "have been forgotten. Check which ones took effect, and do only the rest under a new occurrence.",
+      "have been forgotten. Check which ones took effect before you do anything again, because the run may have " +
+      "succeeded. To resume future occurrences for longer, raise the job's keepForMs.",
   );
 }

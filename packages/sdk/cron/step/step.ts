@@ -39,7 +39,8 @@ export interface StepOptions {
    * maximum, 366 days.
    *
    * Each occurrence keeps one small record for this long, so lower it for a frequent job. It must last as long as anything
-   * can deliver the occurrence again.
+   * can deliver the occurrence again. Pass the same value to every step, because a step with a longer one than the first
+   * step had is itself stored for that long.
    */
   readonly keepForMs?: number;
   /**
@@ -54,8 +55,9 @@ export interface StepOptions {
  * Runs one step of a job once per occurrence, so a retry resumes where the job stopped. Returns the function's result,
  * which is copied and stored as with `once`. If the result can't be stored, the step is still finished, and later
  * attempts get a placeholder object. They can ignore it, but reading from it throws a `HoldfastError` (`refused`).
+ * `typeof`, `instanceof`, and comparisons can't throw, so don't use them to decide whether to skip work.
  *
- * The run succeeds only if every step that it called has finished. You can catch a step's error to go on with the other
+ * The run succeeds only if every step that this attempt called has finished. You can catch a step's error to go on with the other
  * steps, or to retry it under the same name. If a step is optional, or has a fallback or a refund, handle the error
  * inside its function. The run waits for steps that are still running, but one that's called after the run has ended throws.
  *
@@ -66,7 +68,7 @@ export interface StepOptions {
  * after a crash, this call waits for it. A step takes about two requests, and an occurrence's first step takes two more.
  * They don't count toward `maxRequests`.
  *
- * Up to 2,000 steps can run in parallel, and more are rejected. If one fails, the run waits for any that have started, so give each step its own timeout. A
+ * Up to 2,000 steps can run in parallel, or 500 with `createCronOver`, and more are rejected. If one fails, the run waits for any that have started, so give each step its own timeout. A
  * step counts as unfinished if it returns nothing after any of your code has found `run.signal` aborted. So with parallel
  * steps, check and pass on only each step's own `signal`.
  *

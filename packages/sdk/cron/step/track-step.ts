@@ -4,6 +4,8 @@ import type { StepScope, StepTry } from "../job/step-scope.ts";
 
 /** A running step takes about 30 kB, and a Worker has 128 MB. */
 const MAX_PARALLEL_STEPS = 2000;
+/** The lock service's client can't batch a step's requests, so each step needs its own connection. */
+const MAX_PARALLEL_STEPS_OVER_BACKEND = 500;
 
 /** Starts a step. The run then waits for it, and fails unless it or a later try of it finishes. */
 export function trackStep<T>(scope: StepScope, name: string, start: () => Promise<T>): Promise<T> {
@@ -12,10 +14,12 @@ export function trackStep<T>(scope: StepScope, name: string, start: () => Promis
   const stepTry: StepTry = { name, state: "running" };
   // Otherwise, a loop that reuses a name would skip every item after the first.
   const isNameTaken = (scope.steps.get(name)?.state ?? "failed") !== "failed";
-  scope.steps.set(isNameTaken ? stepTry : name, stepTry);
+  const key = isNameTaken ? stepTry : name;
+  scope.steps.set(key, stepTry);
   const result = (async () => {
     if (isNameTaken) throw reusedNameError(name);
-    if (scope.parallelCount >= MAX_PARALLEL_STEPS) throw tooManyStepsError();
+    const limit = "backend" in scope.context.settings ? MAX_PARALLEL_STEPS_OVER_BACKEND : MAX_PARALLEL_STEPS;
+    if (scope.parallelCount >= limit) throw tooManyStepsError(limit);
     scope.parallelCount++;
     try {
       return await start();
@@ -23,11 +27,15 @@ export function trackStep<T>(scope: StepScope, name: string, start: () => Promis
       scope.parallelCount--;
     }
   })();
+  function end(state: StepTry["state"], error?: unknown): void {
+    // Move the step to the end, so that failures are listed in the order they happened.
+    scope.steps.delete(key);
+    scope.steps.set(key, { name, state, error });
+  }
   const settled: Promise<unknown> = result
     .then(
-      () => Object.assign(stepTry, { state: "finished" }),
-      (error: unknown) =>
-        Object.assign(stepTry, { state: findThrownSuccess(error) ? "finished" : "failed", error }),
+      () => end("finished"),
+      (error: unknown) => end(findThrownSuccess(error) ? "finished" : "failed", error),
     )
     // This settles a few microtasks after the job resumes, which gives the job time to start its next step.
     .finally(() => scope.runningSteps.delete(settled));
@@ -49,8 +57,8 @@ function reusedNameError(name: string): Error {
   );
 }
 
-function tooManyStepsError(): Error {
+function tooManyStepsError(limit: number): Error {
   return invalid(
-    `a run can have at most ${MAX_PARALLEL_STEPS} steps in progress. Start them in batches, and await each batch.`,
+    `a run can have at most ${limit} steps in progress. Start them in batches, and await each batch.`,
   );
 }

@@ -2,8 +2,10 @@ import { HoldfastError } from "../../core/index.ts";
 
 // A result that couldn't be stored throws when it's used, because `undefined` would pass for what the function returned.
 
+class UnstoredResultError extends HoldfastError {}
+
 function throwUnstored(work: string): never {
-  throw new HoldfastError(
+  throw new UnstoredResultError(
     "refused",
     `${work} is done, but its result wasn't stored because it was too large or not serializable. Return a ` +
       "smaller, plain value, such as an ID.",
@@ -21,26 +23,26 @@ export function withUnstoredResult<Outcome extends object>(outcome: Outcome): Ou
   });
 }
 
-const placeholders = /* @__PURE__ */ new WeakSet<object>();
-
 /** Returns a stand-in for a bare result. It can be awaited and passed around, but reading from it throws. */
 export function createPlaceholder(work: string): unknown {
   const fail = () => throwUnstored(work);
-  const placeholder = new Proxy(
-    {},
-    {
-      // `await` reads `then`, and type checks read the tag.
-      get: (_, name) => (name === "then" || name === Symbol.toStringTag ? undefined : fail()),
-      has: fail,
-      ownKeys: fail,
-      getOwnPropertyDescriptor: fail,
-      set: fail,
-    },
-  );
-  placeholders.add(placeholder);
-  return placeholder;
+  // The target is what a log shows. It's an array, so that `Array.isArray(list) ? list : []` doesn't hide the error.
+  return new Proxy([`the result of ${work} wasn't stored`], {
+    // `await` reads `then`, and type checks read the tag.
+    get: (_, name) => (name === "then" || name === Symbol.toStringTag ? undefined : fail()),
+    has: fail,
+    ownKeys: fail,
+    getOwnPropertyDescriptor: fail,
+    set: fail,
+  });
 }
 
-export function isPlaceholder(value: unknown): boolean {
-  return placeholders.has(value as object);
+/** Whether a placeholder in the value keeps it from being sent as JSON. */
+export function hasPlaceholder(value: unknown): boolean {
+  try {
+    JSON.stringify(value);
+    return false;
+  } catch (error) {
+    return Object(error).constructor === UnstoredResultError;
+  }
 }

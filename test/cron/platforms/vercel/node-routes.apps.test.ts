@@ -1,7 +1,7 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import express, { type ErrorRequestHandler, type RequestHandler } from "express";
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
-import { createCron } from "../../../../packages/sdk/cron/index.ts";
+import { createCron, step } from "../../../../packages/sdk/cron/index.ts";
 import { vercelCron, withVercelCron } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../../support/event-order.ts";
@@ -46,6 +46,20 @@ it("vercelCron writes the response to res for a completed run, a skipped run, an
   expect(await (await call()).json()).toMatchObject({ outcome: "ran", result: { sent: 3 } });
   expect(await (await call()).json()).toMatchObject({ outcome: "skipped" });
   expect((await call({ headers: {} })).status).toBe(401);
+});
+
+it("vercelCron doesn't retry an unfinished step once the job has used the response", async () => {
+  const route = vercelCron(
+    "job",
+    async (run, _: IncomingMessage, res: ServerResponse) => {
+      await step(run, "charge", () => new Error("declined")).catch(() => {});
+      res.end();
+    },
+    { ...options, attempts: 2, backoff: { firstMs: 0 } },
+  );
+  const { call, states } = await start(route);
+  await call();
+  expect(await states()).toEqual(["failed"]);
 });
 
 it("vercelCron sends a returned Response with all its cookies", async () => {

@@ -1,6 +1,6 @@
 import { onAbort } from "../../../core/abort-signals.ts";
 import { invalid } from "../../../core/errors.ts";
-import { isPlaceholder } from "../../../runs/results/unstored-result.ts";
+import { hasPlaceholder } from "../../../runs/results/unstored-result.ts";
 import type { WithRun } from "../attach-run-property.ts";
 import { overrideMethods } from "../override-methods.ts";
 
@@ -34,7 +34,7 @@ export async function callHandler<Event, Context, Result>(
     else onAbort(context.run.signal, () => reject(handlerUnfinishedError()));
   });
   // Lambda would fail to serialize it, although the work is done.
-  if (isPlaceholder(result)) return undefined;
+  if (hasPlaceholder(result)) return undefined;
   const { statusCode: status } = Object(result) as { readonly statusCode?: unknown };
   if (typeof status === "number" && status >= 400)
     throw new Error(`the handler returned statusCode ${status}.`);
