@@ -30,7 +30,7 @@ interface Scene {
 
 const held = { ttlMs: 2000, attemptId: ATTEMPT };
 
-// See test/properties/invalid-responses.test.ts for servers that echo the request.
+// See test/properties/invalid-responses.simulation.test.ts for servers that echo the request.
 const paths: Record<string, (scene: Scene) => Promise<unknown>> = {
   "acquire, extend, release": async ({ hear, locks, name }) => {
     const lease = await hear(locks.acquire(name, { ...held, renew: true, metadata: { job: 1 } }));

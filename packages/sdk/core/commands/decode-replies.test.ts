@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { Reply } from "../store/store.ts";
 import { decodeAcquire, decodeAcquireAll, decodeInspect, decodeNumbers } from "./decode-replies.ts";
 
-// test/properties/invalid-responses.test.ts checks that each call decodes its reply.
+// test/properties/invalid-responses.simulation.test.ts checks that each call decodes its reply.
 
 const inspected = (kind: string, mode: string, metadata = "-"): Reply => {
   const holder = ["hash", 200, 7, 1, mode, metadata, 0];
