@@ -1,5 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, vi } from "vitest";
+import { DAY_MS } from "../../../packages/sdk/core/argument-limits.ts";
 import {
   type AcquireOptions,
   createLocks,
@@ -8,6 +9,7 @@ import {
 } from "../../../packages/sdk/core/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { onEveryRoute } from "../../support/lock-routes.ts";
+import { startVirtualTime } from "../../support/virtual-time/fake-timers.ts";
 
 /** Longer than the default TTL. */
 const WORK_MS = 45_000;
@@ -97,4 +99,18 @@ describe("renewal by default", () => {
     expect(pending.size - onSettled.mock.calls.length).toBe(1);
     for (const lease of leases) await lease.release();
   });
+});
+
+it("extend() restarts the one-day limit on a long lease, and a leadership has no limit", async ({
+  onTestFinished,
+}) => {
+  onTestFinished(startVirtualTime());
+  const locks = createLocks({ store: memoryStore(), defaults: { ttlMs: DAY_MS / 4 } });
+  const [forgotten, extended] = [await locks.acquire("forgotten"), await locks.acquire("extended")];
+  const leadership = await locks.election("leader").campaign();
+  await sleep(DAY_MS * 0.9);
+  await extended.extend();
+  await sleep(DAY_MS * 0.6);
+  expect(forgotten.signal.reason).toMatchObject({ reason: "max-hold" });
+  expect([await extended.release(), await leadership.resign()]).toEqual(["released", "released"]);
 });
