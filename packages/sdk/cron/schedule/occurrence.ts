@@ -68,3 +68,13 @@ export function intervalJobOccurrence(wallTimestamp: number): Occurrence {
 export function manualOccurrence(wallTimestamp: number): string {
   return `by hand ${new Date(wallTimestamp).toISOString().slice(0, "2026-11-21T02:00".length)}Z`;
 }
+
+/** The prefix keeps an extra run from ever being a scheduled occurrence. */
+export function extraRunOccurrence(name: string): string {
+  return `extra run: ${name}`;
+}
+
+/** Whether an operator started this occurrence in addition to the scheduled ones. */
+export function isExtraRun(occurrence: string): boolean {
+  return /^(extra run:|by hand) /.test(occurrence);
+}
