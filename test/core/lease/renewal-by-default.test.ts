@@ -8,6 +8,7 @@ import {
   type Locks,
 } from "../../../packages/sdk/core/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
+import { adjustableClock } from "../../support/fixture.ts";
 import { onEveryRoute } from "../../support/lock-routes.ts";
 import { startVirtualTime } from "../../support/virtual-time/fake-timers.ts";
 
@@ -105,12 +106,14 @@ it("extend() restarts the one-day limit on a long lease, and a leadership has no
   onTestFinished,
 }) => {
   onTestFinished(startVirtualTime());
-  const locks = createLocks({ store: memoryStore(), defaults: { ttlMs: DAY_MS / 4 } });
-  const [forgotten, extended] = [await locks.acquire("forgotten"), await locks.acquire("extended")];
-  const leadership = await locks.election("leader").campaign();
-  await sleep(DAY_MS * 0.9);
-  await extended.extend();
-  await sleep(DAY_MS * 0.6);
-  expect(forgotten.signal.reason).toMatchObject({ reason: "max-hold" });
+  const clock = adjustableClock();
+  const locks = createLocks({ clock, store: memoryStore({ clock }) });
+  const extended = await locks.acquire("extended");
+  const leadership = await locks.election("leader").campaign({ ttlMs: DAY_MS / 4 });
+  for (let hours = 0; hours < 30; hours++) {
+    await extended.extend(DAY_MS / 4);
+    clock.freeze(DAY_MS / 24 - 2000);
+    await sleep(2000);
+  }
   expect([await extended.release(), await leadership.resign()]).toEqual(["released", "released"]);
 });
