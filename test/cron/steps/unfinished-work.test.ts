@@ -3,9 +3,10 @@ import { HoldfastError } from "../../../packages/sdk/core/index.ts";
 import { createCron, type Run, step } from "../../../packages/sdk/cron/index.ts";
 import { TASK_LIMITS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
+import { onEveryEngine } from "../../support/fixture.ts";
 import { throwing } from "../client-helpers.ts";
 import { DELIVERIES } from "./deliveries.ts";
-import { decline, type Job, recordOf } from "./step-helpers.ts";
+import { decline, hang, type Job, recordOf } from "./step-helpers.ts";
 
 const TASK = { job: "billing", occurrence: "1" };
 const STEP_OPTIONS = { namespace: "app" };
@@ -56,6 +57,15 @@ describe.each(DELIVERIES)("%s", (name, deliver) => {
     expect(interruptions).toEqual([false, true]);
   });
 
+  it("fails a retry that returns a failure with an unstored result in it", async () => {
+    const options = newOptions();
+    const job: Job = async (run) => {
+      const report = await step(run, "report", () => new WeakMap(), STEP_OPTIONS);
+      return Object.assign(new Error("the upload failed"), { report });
+    };
+    for (let i = 0; i < 2; i++) expect(await isSuccess(deliver(job, options))).toBe(false);
+  });
+
   it("records a job that finishes without looking at its aborted signal", async () => {
     const controller = new AbortController();
     const job: Job = async () => {
@@ -101,7 +111,7 @@ it("counts a retried step by its last try", async () => {
   expect((await tryTwice(throwing("still down")))?.error).toMatch(/^1 step .*: Error: still down/);
 });
 
-describe("a run's error", () => {
+onEveryEngine("a run's error", () => {
   const failAll = (run: Run, names: string[], fail: () => unknown = decline) =>
     Promise.allSettled(names.map((name) => step(run, name, fail)));
 
@@ -129,6 +139,13 @@ describe("a run's error", () => {
       await Promise.allSettled([slow, fast]);
     });
     expect(record?.error).toMatch(/^2 steps didn't finish \("fast", "slow"\): Error: declined/);
+  });
+
+  it("names a failed step before those that hang", async () => {
+    const record = await recordOf((run) =>
+      Promise.all([step(run, "slow", hang), step(run, "broken", decline)]),
+    );
+    expect(record?.error).toMatch(/^2 steps didn't finish \("broken", "slow"\)/);
   });
 
   it("keeps the class and code of a Holdfast error that a step threw, but not its result", async () => {

@@ -73,8 +73,10 @@ export function formatJobError(scope: StepScope, error: unknown): string {
   return truncate(summary + errors.map((each) => formatError(each, maxLength)).join(separator));
 }
 
+/** Failed steps come first, because they explain the rest. */
 function findUnfinishedSteps({ steps }: StepScope): StepTry[] {
-  return [...steps.values()].filter(({ state }) => state !== "finished");
+  const tries = [...steps.values()];
+  return ["failed", "running"].flatMap((unfinished) => tries.filter(({ state }) => state === unfinished));
 }
 
 function listSteps(steps: readonly StepTry[]): string {

@@ -1,6 +1,5 @@
 import { onAbort } from "../../../core/abort-signals.ts";
 import { invalid } from "../../../core/errors.ts";
-import { hasPlaceholder } from "../../../runs/results/unstored-result.ts";
 import type { WithRun } from "../attach-run-property.ts";
 import { overrideMethods } from "../override-methods.ts";
 
@@ -33,8 +32,8 @@ export async function callHandler<Event, Context, Result>(
     if (typeof returnValue?.then === "function") returnValue.then(resolve, reject);
     else onAbort(context.run.signal, () => reject(handlerUnfinishedError()));
   });
-  // Lambda would fail to serialize it, although the work is done.
-  if (hasPlaceholder(result)) return undefined;
+  // A list has no status, and a step's placeholder, which is a list, throws if it's read.
+  if (Array.isArray(result)) return result;
   const { statusCode: status } = Object(result) as { readonly statusCode?: unknown };
   if (typeof status === "number" && status >= 400)
     throw new Error(`the handler returned statusCode ${status}.`);

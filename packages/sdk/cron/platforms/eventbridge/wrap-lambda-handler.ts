@@ -2,6 +2,7 @@ import { raceTimeout, systemClock } from "../../../core/clock.ts";
 import { HoldfastError, invalid } from "../../../core/errors.ts";
 import { checkObject } from "../../../core/validate-arguments.ts";
 import { findFailure } from "../../../runs/results/detect-failure.ts";
+import { hasPlaceholder } from "../../../runs/results/unstored-result.ts";
 import type { Outcome } from "../../job/delivery-outcome.ts";
 import { requireFinished } from "../../job/unfinished-work.ts";
 import { attachRunProperty } from "../attach-run-property.ts";
@@ -124,7 +125,7 @@ export function withEventBridge<
           const result = await requireFinished(run, work);
           // Resolve before the success is recorded, because recording may take longer than Lambda has left. The
           // `finally` block waits for it while there's time.
-          if (!findFailure(result)) resolve(result);
+          if (!findFailure(result)) resolve(hasPlaceholder(result) ? undefined : result);
           return result;
         }).then((outcome) => checkOutcome(outcome, options));
         backgroundWork.push(outcomePromise.then((outcome) => resolve(resultIfAny(outcome)), reject));
