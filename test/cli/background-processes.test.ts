@@ -4,7 +4,7 @@ import { cronClient } from "../cron/client-helpers.ts";
 import { read } from "../docs/fault-injection/code-samples.ts";
 import { blocksOf } from "../docs/markdown-code-blocks.ts";
 import { onRealEngine } from "../support/fixture.ts";
-import { setupCli, WAIT_OPTIONS } from "./cli.ts";
+import { type StartOptions, setupCli, WAIT_OPTIONS } from "./cli.ts";
 
 const PAGE = "docs/reference/cli.md";
 
@@ -15,6 +15,8 @@ const PAGE = "docs/reference/cli.md";
 const WORK = `while kill -0 "$1" 2>/dev/null; do sleep 0.05; done; echo pid $$; read -r line <&3; echo ended`;
 const command = (start: string) => ["--", "sh", "-c", `exec 3<&0; ${start}`, WORK];
 const BACKGROUND = `sh -c "$0" work $$ &`;
+/** Job control gives each background job its own process group. Without a terminal, only bash has it. */
+const IN_OTHER_GROUP = `bash --norc -c 'set -m; env -i sh -c "$0" work $1 &' "$0" $$`;
 
 function isRunning(pid: number): boolean {
   try {
@@ -28,8 +30,8 @@ onRealEngine("a command's background processes", (fixture) => {
   const cli = setupCli(() => fixture.gateway);
   const isHeld = async (name: string) => (await fixture.client().locks.inspect(name)).held;
 
-  async function start(args: readonly string[], script: string) {
-    const running = cli.start([...args, ...command(script)]);
+  async function start(args: readonly string[], script: string, options?: StartOptions) {
+    const running = cli.start([...args, ...command(script)], options);
     await running.waitForOutput(/pid \d+\n/);
     return { ...running, workPid: Number(/pid (\d+)/.exec(running.out())?.[1]) };
   }
@@ -38,8 +40,8 @@ onRealEngine("a command's background processes", (fixture) => {
     it.each([
       ["with &", BACKGROUND, 0],
       ["by a command that fails", `${BACKGROUND} exit 3`, 3],
-      ["in another session", `setsid ${BACKGROUND}`, 0],
-      ["without the environment or the descriptor", `env -i 9>&- ${BACKGROUND}`, 0],
+      ["in another process group", IN_OTHER_GROUP, 0],
+      ["without the environment", `env -i ${BACKGROUND}`, 0],
     ])("hold the lock until they exit if they were started %s", async (_how, script, code) => {
       const name = fixture.name();
       const running = await start(["lock", name], script);
@@ -61,7 +63,7 @@ onRealEngine("a command's background processes", (fixture) => {
 
     it.each([
       ["the command's group", BACKGROUND],
-      ["another session", `setsid ${BACKGROUND}`],
+      ["another group", IN_OTHER_GROUP],
     ])("are stopped by SIGTERM, and the exit code is 143, if they're in %s", async (_where, script) => {
       const running = await start(["lock", fixture.name()], script);
       running.child.kill("SIGTERM");
@@ -69,20 +71,54 @@ onRealEngine("a command's background processes", (fixture) => {
       expect(isRunning(running.workPid)).toBe(false);
     });
 
-    it("are stopped at the time limit, and the run is recorded as failed", async () => {
+    it("are stopped and named at the time limit, and the run is recorded as failed", async () => {
       const job = fixture.name();
       const running = await start(["run", "--job", job, "--occurrence", "1", "--at-most", "4s"], BACKGROUND);
-      expect((await running.ended).code).toBe(75);
+      const { code, err } = await running.ended;
+      const error = `background processes were stopped: sh (PID ${running.workPid}). To leave a daemon running`;
+      expect([code, err]).toEqual([75, expect.stringContaining(error)]);
       expect(isRunning(running.workPid)).toBe(false);
       expect(await cronClient(fixture).cron.history(job)).toMatchObject([
-        { state: "failed", error: expect.stringMatching(/--at-most time limit.*background processes/) },
+        { state: "failed", error: expect.stringContaining(error) },
       ]);
     });
 
     it("are stopped if holdfast itself is killed", async () => {
-      const running = await start(["lock", fixture.name()], `setsid sh -c 'eval "$0"; sleep 30' "$0" $$ &`);
+      const running = await start(["lock", fixture.name()], `sh -c 'eval "$0"; sleep 30' "$0" $$ &`);
       running.child.kill("SIGKILL");
       await vi.waitFor(() => expect(isRunning(running.workPid)).toBe(false), WAIT_OPTIONS);
+    });
+
+    it.each(["CI", "GITHUB_ACTIONS"])("are named without their arguments if %s is set", async (variable) => {
+      // Like npm, this program copies its arguments to its title.
+      const program = `process.title = "up s3cret"; console.log("pid " + process.pid); fs.readSync(3, Buffer.alloc(1))`;
+      const script = `mkfifo $FIFO; "$NODE" -e '${program}' >$FIFO & head -n 1 $FIFO`;
+      const env = { [variable]: "true", NODE: process.execPath, FIFO: cli.file(variable) };
+      const running = await start(["lock", fixture.name()], script, { env });
+      const message = `holdfast: the command exited; waiting for its background processes: up (PID ${running.workPid}).\n`;
+      await vi.waitFor(() => expect(running.err()).toBe(message), WAIT_OPTIONS);
+      running.child.stdin?.end();
+      expect(await running.ended).toMatchObject({ code: 0, err: message });
+    });
+
+    it("are counted instead of named after the first five", async () => {
+      const script = "for i in 1 2 3 4 5 6 7; do cat <&3 & done; echo pid $!";
+      const running = await start(["lock", fixture.name()], script, { env: { CI: "true" } });
+      await vi.waitFor(
+        () => expect(running.err()).toMatch(/: (cat \(PID \d+\), ){5}and 2 more\.\n$/),
+        WAIT_OPTIONS,
+      );
+      running.child.stdin?.end();
+      expect((await running.ended).code).toBe(0);
+    });
+
+    it("don't include a program that daemonizes itself and keeps its descriptors, like ssh-agent", async () => {
+      const run = ["run", "--job", fixture.name(), "--occurrence", "1", "--at-most", "8s", "--shell", "--"];
+      const script = "setsid sleep 60 >/dev/null 2>&1 & echo $!";
+      const { code, out } = await cli.run([...run, script]);
+      expect([code, isRunning(Number(out))]).toEqual([0, true]);
+      process.kill(Number(out));
+      expect(await cli.run([...run, script])).toMatchObject({ code: 0, out: "" });
     });
 
     it("don't include a daemon that is started as the reference shows", async () => {

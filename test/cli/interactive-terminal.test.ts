@@ -169,7 +169,7 @@ onRealEngine("the holdfast CLI in a terminal", (fixture) => {
 
   describe("if the command leaves a process in the background", () => {
     const start = async (name: string) => {
-      const work = `sleep 60 9>&- & echo work $! ours $PPID`;
+      const work = `sleep 60 & echo work $! ours $PPID`;
       const held = cli.start(["lock", name, "--grace", "1s", "--", "sh", "-c", work], {
         // The shell survives Ctrl-C and keeps the terminal open.
         wrapCommand: atTerminal(`trap : INT; holdfast; echo code $?; sleep 20`),
@@ -178,6 +178,37 @@ onRealEngine("the holdfast CLI in a terminal", (fixture) => {
       const [, workPid, ourPid] = /work (\d+) ours (\d+)/.exec(held.out()) ?? [];
       return { held, workPid: Number(workPid), ourPid: Number(ourPid) };
     };
+
+    it.each([
+      ["with &", "sleep 60 &"],
+      ["with job control", "set -m; sleep 60 &"],
+      ["without the environment", "env -i sleep 60 &"],
+    ])("the lock is held until it exits, and it's named, if it was started %s", async (_how, work) => {
+      const name = fixture.name();
+      const held = cli.start(["lock", name, "--", "sh", "-c", `${work} echo work $!`], {
+        wrapCommand: atTerminal("holdfast; echo code $?"),
+      });
+      await held.waitForOutput(/waiting for its background processes: .*\r\n/);
+      const workPid = Number(/work (\d+)/.exec(held.out())?.[1]);
+      expect(held.out()).toContain(`processes: sleep (PID ${workPid}).`);
+      expect((await fixture.client().locks.inspect(name)).held).toBe(true);
+      process.kill(workPid);
+      await held.waitForOutput("code 0");
+    });
+
+    it("neither a daemon nor the terminal's other processes hold the lock", async () => {
+      const fifo = cli.file("started");
+      // The neighbor leaves an orphan in our process group while the command runs.
+      const neighbor = `mkfifo ${fifo}; (read -r line <${fifo}; (sleep 60 & echo other $!); echo >${fifo}) &`;
+      const script = `echo >${fifo}; read -r line <${fifo}; setsid sleep 60 & echo daemon $!`;
+      const held = cli.start(["lock", fixture.name(), "--", "sh", "-c", script], {
+        wrapCommand: atTerminal(`${neighbor} holdfast; echo code $?; sleep 20`),
+      });
+      await held.waitForOutput("code 0");
+      const pids = [...held.out().matchAll(/(?:other|daemon) (\d+)/g)].map(([, pid]) => Number(pid));
+      expect(pids.map(works)).toEqual([true, true]);
+      for (const pid of pids) process.kill(pid);
+    });
 
     it("Ctrl-C stops the process and releases the lock", async () => {
       const name = fixture.name();

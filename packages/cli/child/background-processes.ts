@@ -1,53 +1,52 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { printMessage } from "../output/terminal-text.ts";
+import type { ProcessInfo } from "./list-processes.ts";
 import type { RunningChild } from "./start-child.ts";
 import { POLL_INTERVAL_MS, signalAllProcesses, stopRemainingProcesses } from "./stop-processes.ts";
 
 /** Listing processes is costly, and background work can last for hours. */
-const GROUP_POLL_INTERVAL_MS = 250;
+const SESSION_POLL_INTERVAL_MS = 250;
+const MAX_NAMED_PROCESSES = 5;
 
 /**
- * Call after the command exits. Waits for the processes that it left running, or until `shouldStop` returns true.
+ * Call after the command exits. Waits for the processes that it left running in its session, or until `shouldStop`
+ * returns true. A daemon starts its own session, so helpers such as ssh-agent don't hold the lock.
  *
- * Like flock(1), this counts every process that inherited a descriptor. It also counts the command's process group,
- * because Node and Python don't pass descriptors on. A daemon leaves the group and closes its descriptors, so helpers
- * such as gpg-agent don't hold the lock.
+ * @returns the processes that it was still waiting for, if it stopped early.
  */
 export async function waitForBackgroundProcesses(
   child: RunningChild,
   shouldStop: () => boolean,
-): Promise<void> {
-  if (process.platform === "win32") return;
-  for (let polls = 0; ; polls++) {
-    const isInherited = await isDescriptorStillOpen(child);
-    if (shouldStop() || !(isInherited || child.hasProcessesInGroup())) return;
-    // Only tell a person at a terminal, because cron emails any output.
-    if (polls === 1 && process.stderr.isTTY)
-      printMessage("the command exited; waiting for its background processes.");
-    if (!isInherited) await sleep(GROUP_POLL_INTERVAL_MS);
+): Promise<readonly ProcessInfo[]> {
+  let processes = child.listProcesses("session");
+  // In a terminal, we recognize a process by its environment, which is unreadable while it's starting a program.
+  const mayHaveMissedOne = processes.length === 0 && child.target > 0;
+  for (let polls = 0; processes.length > 0 || (polls === 0 && mayHaveMissedOne); polls++) {
+    // Stay quiet at first, because a daemon may be about to leave the session.
+    if (polls === 2 && isOutputWatched())
+      printMessage(`the command exited; waiting for its background processes: ${nameProcesses(processes)}.`);
+    await sleep(polls === 0 ? POLL_INTERVAL_MS : SESSION_POLL_INTERVAL_MS);
+    if (shouldStop()) break;
+    processes = child.listProcesses("session");
   }
+  return processes;
 }
 
 /** Call after a termination signal was forwarded to the command's group, and the command exited. */
 export async function stopBackgroundProcesses(child: RunningChild, graceMs: number): Promise<void> {
   await stopRemainingProcesses(child, performance.now() + graceMs, "group");
-  if (!(await isDescriptorStillOpen(child))) return;
   // The rest are in other groups, so they didn't get the signal.
-  signalAllProcesses(child, "SIGTERM", "all");
-  await stopRemainingProcesses(child, performance.now() + graceMs, "all");
+  if (signalAllProcesses(child, "SIGTERM", "session"))
+    await stopRemainingProcesses(child, performance.now() + graceMs, "session");
 }
 
-/** Waits briefly, because the descriptor's `close` event can come after the `exit` event of its last holder. */
-async function isDescriptorStillOpen({ sharedDescriptor }: RunningChild): Promise<boolean> {
-  if (!sharedDescriptor || sharedDescriptor.closed) return false;
-  return new Promise((resolve) => {
-    const finish = () => {
-      clearTimeout(timer);
-      sharedDescriptor.off("close", finish);
-      // After a stall, timers run before pending I/O is read.
-      setImmediate(() => resolve(sharedDescriptor.readable));
-    };
-    const timer = setTimeout(finish, POLL_INTERVAL_MS);
-    sharedDescriptor.once("close", finish);
-  });
+export function nameProcesses(processes: readonly ProcessInfo[]): string {
+  const names = processes.slice(0, MAX_NAMED_PROCESSES).map(({ name, pid }) => `${name} (PID ${pid})`);
+  const unnamedCount = processes.length - names.length;
+  return names.join(", ") + (unnamedCount > 0 ? `, and ${unnamedCount} more` : "");
+}
+
+/** True in a terminal or CI. Elsewhere, routine runs must be silent, because cron emails any output. */
+function isOutputWatched(): boolean {
+  return Boolean(process.stderr.isTTY || process.env.CI || process.env.GITHUB_ACTIONS);
 }

@@ -1,121 +1,71 @@
-import { execFileSync } from "node:child_process";
-import { readdirSync, readFileSync } from "node:fs";
+import { listProcesses, type ProcessInfo, readEnvironment } from "./list-processes.ts";
 
 /**
- * Which of the command's processes to include: all of them, or only those in its process group. The CLI uses "group"
- * when it forwards a signal.
+ * Which of the command's processes to include. Forwarded signals go to its process "group". The lock is held for its
+ * "session", which only a daemon leaves. If the lock is lost, "all" are stopped.
  */
-export type ProcessScope = "all" | "group";
-
-export interface TrackedProcess {
-  readonly pid: number;
-  /** Process group ID. */
-  readonly group: number;
-}
-
-interface ProcessInfo extends TrackedProcess {
-  readonly parentPid: number;
-  /** Distinguishes processes that reuse a PID. */
-  readonly startedAt: string;
-  readonly hasEnvMarkers: boolean;
-}
+export type ProcessScope = "all" | "session" | "group";
 
 /**
  * Tracks a command and its descendants, including those in other groups and sessions.
  *
  * @param envMarkers - Environment variables unique to these processes, used to find orphans on Linux.
+ * @param ownsOurGroup - Whether the command shares our process group, and `isAloneInGroup` was true before it started.
  * @returns a function that lists the running processes, oldest first, excluding zombies.
  */
 export function trackProcessTree(
   pid: number,
   envMarkers: Readonly<Record<string, string>>,
-): (scope: ProcessScope) => readonly TrackedProcess[] {
+  ownsOurGroup: boolean,
+): (scope: ProcessScope) => readonly ProcessInfo[] {
+  const markers = Object.entries(envMarkers).map(([name, value]) => `${name}=${value}`);
   const startTimeByPid = new Map<number, string>();
   const isTrackedProcess = (proc: ProcessInfo) =>
     startTimeByPid.has(proc.pid)
       ? startTimeByPid.get(proc.pid) === proc.startedAt
       : proc.pid === pid && startTimeByPid.size === 0;
   return (scope) => {
-    const allProcesses = listProcesses(envMarkers);
-    const ownGroup = allProcesses.find((proc) => proc.pid === process.pid)?.group;
-    const otherProcesses = allProcesses.filter((proc) => proc.pid !== process.pid);
+    const { self, ancestors, otherProcesses } = listOtherProcesses();
     const processByPid = new Map(otherProcesses.map((proc) => [proc.pid, proc]));
+    const isMarkedOrOrphaned = (proc: ProcessInfo) => {
+      const environment = readEnvironment(proc.pid);
+      if (environment.some((entry) => entry.startsWith("HOLDFAST_FENCE=")))
+        return markers.every((marker) => environment.includes(marker));
+      // After `env -i work &`, the group is all that connects a process to the command.
+      return ownsOurGroup && proc.group === self?.group && !hasParentInGroup(proc);
+    };
+    const hasParentInGroup = ({ parentPid, group }: ProcessInfo) =>
+      processByPid.get(parentPid)?.group === group || ancestors.has(parentPid);
     const isInTree = (proc: ProcessInfo | undefined): boolean =>
       proc !== undefined &&
-      (proc.hasEnvMarkers ||
-        proc.group === pid ||
+      (proc.group === pid ||
+        proc.session === pid ||
         isTrackedProcess(proc) ||
+        isMarkedOrOrphaned(proc) ||
         isInTree(processByPid.get(proc.parentPid)));
     const treeProcesses = otherProcesses.filter(isInTree);
     for (const proc of treeProcesses) startTimeByPid.set(proc.pid, proc.startedAt);
-    // The command normally leads its own process group. In a terminal it shares ours, so match either group.
+    // The command normally leads its own group and session. In a terminal it shares ours, so match either.
     return scope === "all"
       ? treeProcesses
-      : treeProcesses.filter(({ group }) => group === pid || group === ownGroup);
+      : treeProcesses.filter((proc) => proc[scope] === pid || proc[scope] === self?.[scope]);
   };
 }
 
-function listProcesses(envMarkers: Readonly<Record<string, string>>): ProcessInfo[] {
-  return process.platform === "linux" ? listFromProc(envMarkers) : listFromPs();
+/** Whether our process group has only this process and the ones that started it, such as npx. */
+export function isAloneInGroup(): boolean {
+  const { self, otherProcesses } = listOtherProcesses();
+  return !otherProcesses.some(({ group }) => group === self?.group);
 }
 
-function listFromProc(envMarkers: Readonly<Record<string, string>>): ProcessInfo[] {
-  const envAssignments = Object.entries(envMarkers).map(([name, value]) => `\0${name}=${value}\0`);
-  return readdirSync("/proc")
-    .filter((name) => /^\d+$/.test(name))
-    .map(Number)
-    .sort((a, b) => a - b)
-    .flatMap((pid) => {
-      try {
-        const stat = readFileSync(`/proc/${pid}/stat`, "latin1");
-        // The second field is the parenthesized program name, which can contain spaces and parentheses.
-        const [processState = "", parentPid, group, ...laterFields] = stat
-          .slice(stat.lastIndexOf(")") + 2)
-          .split(" ");
-        const startedAt = laterFields[16] ?? "";
-        return "ZX".includes(processState)
-          ? []
-          : [
-              {
-                pid,
-                parentPid: Number(parentPid),
-                group: Number(group),
-                startedAt,
-                hasEnvMarkers: matchesEnvMarkers(pid, envAssignments),
-              },
-            ];
-      } catch {
-        // The process has exited.
-        return [];
-      }
-    });
-}
-
-function matchesEnvMarkers(pid: number, envAssignments: readonly string[]): boolean {
-  if (envAssignments.length === 0) return false;
-  try {
-    const environment = `\0${readFileSync(`/proc/${pid}/environ`, "utf8")}`;
-    return envAssignments.every((line) => environment.includes(line));
-  } catch {
-    // The process belongs to another user.
-    return false;
+/** Separates this process and its ancestors in its group from the rest. */
+function listOtherProcesses() {
+  const processByPid = new Map(listProcesses().map((proc) => [proc.pid, proc]));
+  const self = processByPid.get(process.pid);
+  const ancestors = new Set<number>();
+  for (let proc = self; proc && proc.group === self?.group; proc = processByPid.get(proc.parentPid)) {
+    processByPid.delete(proc.pid);
+    if (proc !== self) ancestors.add(proc.pid);
   }
-}
-
-function listFromPs(): ProcessInfo[] {
-  const psOutput = execFileSync("ps", ["-A", "-o", "pid=,ppid=,pgid=,stat=,lstart="], { encoding: "utf8" });
-  return psOutput.split("\n").flatMap((line) => {
-    const [, pid, parentPid, group, processState = "", startedAt = ""] =
-      /^\s*(\d+)\s+(\d+)\s+(\d+)\s+(\S+)\s+(?!\s)(.*)$/.exec(line) ?? [];
-    if (pid === undefined || processState.startsWith("Z")) return [];
-    return [
-      {
-        pid: Number(pid),
-        parentPid: Number(parentPid),
-        group: Number(group),
-        startedAt,
-        hasEnvMarkers: false,
-      },
-    ];
-  });
+  return { self, ancestors, otherProcesses: [...processByPid.values()] };
 }
