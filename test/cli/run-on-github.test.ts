@@ -13,6 +13,7 @@ interface Step {
   readonly runner?: string;
   readonly fails?: boolean;
   readonly flags?: readonly string[];
+  readonly env?: Readonly<Record<string, string>>;
 }
 
 onRealEngine("holdfast run on GitHub Actions", (fixture) => {
@@ -23,7 +24,7 @@ onRealEngine("holdfast run on GitHub Actions", (fixture) => {
   });
 
   /** The command prints its occurrence. */
-  function step({ day, run, attempt = 1, runner = "first", fails = false, flags = DAILY }: Step) {
+  function step({ day, run, attempt = 1, runner = "first", fails = false, flags = DAILY, env }: Step) {
     const aheadMs = Date.UTC(2026, 10, day, 2, 5) - Date.now();
     const command = fails ? "exit 1" : "echo $HOLDFAST_OCCURRENCE";
     return cli.run(["run", "--job", job, ...flags, "--shell", "--", command], {
@@ -33,6 +34,7 @@ onRealEngine("holdfast run on GitHub Actions", (fixture) => {
         GITHUB_RUN_ATTEMPT: String(attempt),
         RUNNER_NAME: runner,
         NODE_OPTIONS: `--import=data:text/javascript,const{now}=Date;Date.now=()=>now()+(${aheadMs})`,
+        ...env,
       },
     });
   }
@@ -48,6 +50,44 @@ onRealEngine("holdfast run on GitHub Actions", (fixture) => {
     expect(await step(matrixJob)).toMatchObject(rejected("matrix values to --job"));
     expect(await step({ ...matrixJob, attempt: 2 })).toMatchObject(rejected("matrix values to --job"));
   }, 60_000);
+
+  describe("on one self-hosted runner", () => {
+    const newJob = () => ({ RUNNER_TRACKING_ID: `github_${crypto.randomUUID()}` });
+    const newStep = (id: string) => ({
+      GITHUB_JOB: "report",
+      GITHUB_ACTION: id,
+      GITHUB_ENV: `/runner/_temp/set_env_${crypto.randomUUID()}`,
+    });
+    const stepWith = (env: Record<string, string>, attempt = 1) => step({ day: 17, run: "1", attempt, env });
+
+    it("fails a second matrix job and its rerun, but skips the first job's later steps", async () => {
+      const firstJob = newJob();
+      expect(await stepWith({ ...firstJob, ...newStep("__run") })).toMatchObject(ran(17));
+      // The steps of a composite action can have the same ID.
+      expect(await stepWith({ ...firstJob, ...newStep("__run") })).toMatchObject(skipped);
+      for (const attempt of [1, 2])
+        expect(await stepWith({ ...newJob(), ...newStep("__run") }, attempt)).toMatchObject(
+          rejected("matrix"),
+        );
+    }, 60_000);
+
+    it.each([
+      ["in a container", {}],
+      ["if the workflow overwrites the tracking ID", { RUNNER_TRACKING_ID: "keep-daemons" }],
+    ])(
+      "tells jobs apart by their steps %s",
+      async (_where, tracking) => {
+        const firstStep = { ...tracking, ...newStep("__run") };
+        expect(await stepWith(firstStep)).toMatchObject(ran(17));
+        expect(await stepWith(firstStep)).toMatchObject(skipped);
+        const laterStep = { ...tracking, ...newStep("__run_2") };
+        expect(await stepWith(laterStep)).toMatchObject(skipped);
+        expect(await stepWith({ ...laterStep, GITHUB_JOB: "other" })).toMatchObject(rejected("matrix"));
+        expect(await stepWith({ ...tracking, ...newStep("__run") })).toMatchObject(rejected("matrix"));
+      },
+      60_000,
+    );
+  });
 
   it("fails a manual run's matrix job, and its rerun", async () => {
     const manual = { day: 17, run: "1", flags: ["--fired-by", ""] };

@@ -25,28 +25,45 @@ export function allowsSharedOccurrence({ whenRunning }: Pick<CronRunOptions, "wh
 }
 
 /**
- * Another workflow run is a real duplicate, such as a fallback trigger. So is a step that's repeated on one runner. But
- * GitHub never delivers one attempt twice, so on another runner, it's a job with its own work to do.
+ * Another workflow run is a real duplicate, such as a fallback trigger. So is a command that's repeated within one of
+ * the workflow's jobs. But GitHub never delivers one attempt twice, so another job of that attempt has its own work to do.
  */
 export function gitHubSource(options: Pick<CronRunOptions, "whenRunning">): RunSource | undefined {
   if (!isOnGitHub()) return undefined;
-  const { GITHUB_RUN_ID: run, GITHUB_RUN_ATTEMPT: attempt, RUNNER_NAME: runner } = process.env;
+  const { env } = process;
+  const ownFields = {
+    run: env.GITHUB_RUN_ID,
+    attempt: env.GITHUB_RUN_ATTEMPT,
+    runner: env.RUNNER_NAME,
+    job: env.GITHUB_JOB,
+    step: env.GITHUB_ACTION,
+    // The runner makes up one UUID for each job that it executes, and another for each step's files. Workflows
+    // overwrite the first with a constant to keep their daemons alive.
+    jobExecution: env.RUNNER_TRACKING_ID?.startsWith("github_")
+      ? env.RUNNER_TRACKING_ID.slice(-12)
+      : undefined,
+    stepExecution: env.GITHUB_ENV?.slice(-12),
+  };
   return {
     platform: PLATFORM,
-    fields: { run, attempt, runner },
+    fields: ownFields,
     findConflict: ({ fields }) =>
-      !allowsSharedOccurrence(options) && isOtherMatrixJob({ run, attempt, runner }, fields)
-        ? MATRIX_REMEDY
-        : undefined,
+      !allowsSharedOccurrence(options) && isOtherMatrixJob(ownFields, fields) ? MATRIX_REMEDY : undefined,
   };
 }
 
-/** Returns the `run`, `attempt`, and `runner` in a run's metadata, where they're known. */
+/** Returns the fields of `gitHubSource` in a run's metadata, where they're known. */
 export function readGitHubSource(metadata: unknown): RunSource["fields"] {
   return readSource(metadata, PLATFORM) ?? {};
 }
 
+/** GitHub doesn't expose the matrix values, and the jobs of a matrix can take turns on one self-hosted runner. */
 export function isOtherMatrixJob(a: RunSource["fields"], b: RunSource["fields"]): boolean {
-  const areKnown = Boolean(a.run && a.runner && b.runner);
-  return areKnown && a.run === b.run && a.attempt === b.attempt && a.runner !== b.runner;
+  if (!a.run || a.run !== b.run || a.attempt !== b.attempt) return false;
+  const isKnown = (field: string) => Boolean(a[field] && b[field]);
+  const differs = (field: string) => isKnown(field) && a[field] !== b[field];
+  if (differs("runner") || differs("job")) return true;
+  if (isKnown("jobExecution")) return differs("jobExecution");
+  // A container doesn't get the job's UUID, but one job executes each of its steps only once.
+  return a.step === b.step && differs("stepExecution");
 }
