@@ -5,6 +5,7 @@ import { EXIT, Failure } from "../failures-and-exit-codes.ts";
 export interface ExitCodeOptions {
   readonly skippedExitCode?: number;
   readonly conflictExitCode?: number;
+  readonly force?: boolean;
 }
 
 /** The error's message is recorded in the job's history. */
@@ -24,15 +25,17 @@ export function assertSucceeded({ exitCode, wasInterrupted, description }: Comma
  */
 export function chooseExitCode(
   outcome: Outcome<void>,
-  { skippedExitCode, conflictExitCode }: ExitCodeOptions,
+  { skippedExitCode, conflictExitCode, force }: ExitCodeOptions,
 ): number {
   if (outcome.outcome === "skipped") {
     if (outcome.why !== "succeeded") return conflictExitCode ?? skippedExitCode ?? EXIT.notDone;
     return skippedExitCode ?? (outcome.lateMs === undefined ? 0 : EXIT.offSchedule);
   }
   if (outcome.outcome !== "gave-up") return 0;
+  // A forced call only gets here if another process was making the last attempt.
+  const remedy = force ? "repeat this command" : "use --force or raise --attempts";
   throw new Failure(
     EXIT.gaveUp,
-    `the attempt limit (${outcome.attempts}) was reached; to try again, use --force or raise --attempts.`,
+    `${outcome.job} ${outcome.occurrence}: the attempt limit (${outcome.attempts}) was reached; to try again, ${remedy}.`,
   );
 }

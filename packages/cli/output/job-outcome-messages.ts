@@ -7,6 +7,9 @@ interface MessageOptions {
   readonly startedMs: number;
   readonly verbose: boolean;
   readonly quiet: boolean;
+  readonly force?: boolean | undefined;
+  /** The value of `--time-zone`. */
+  readonly timeZone?: string | undefined;
 }
 
 /** Routine runs are silent because cron(8) emails all output. */
@@ -19,12 +22,17 @@ export function outcomeMessages(outcome: Outcome<void>, messageOptions: MessageO
       latenessMs !== undefined ||
       (!messageOptions.quiet && mayBeManualRun(outcome.occurrence, messageOptions))
     )
-      messages.push(`${describeOutcome(outcome)} To run it again, add --force.`);
+      messages.push(
+        describeOutcome(outcome) + (messageOptions.force ? "" : " To run it again, add --force."),
+      );
   } else if (messageOptions.verbose) messages.push(describeOutcome(outcome));
   if (latenessMs !== undefined)
     messages.push(
       `this run is off schedule: it started ${formatDuration(latenessMs - (latenessMs % MINUTE_MS))} after the last scheduled time. ` +
-        "If the scheduler wasn't delayed, it probably uses a different time zone. Pass that zone with --time-zone.",
+        "If the scheduler wasn't delayed, it probably uses a different time zone" +
+        (messageOptions.timeZone
+          ? ` than ${messageOptions.timeZone}.`
+          : ". Pass that zone with --time-zone."),
     );
   if (outcome.outcome === "ran" && !outcome.recorded)
     messages.push(
