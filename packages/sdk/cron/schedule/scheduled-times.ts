@@ -29,12 +29,16 @@ export function createScheduledTimes(
   const days = fields[dayFieldIndex]?.split(",") ?? [];
   if (!days.some((day) => DAYS_BEFORE_LAST_PATTERN.test(day)))
     return createCronerTimes(cronExpression, timeZone, dstRule);
+  // Unless it starts with a plus sign, a weekday matches even in a month that's too short for any of the days.
+  const isWeekdayEnough = !/^([*?]$|\+)/.test(fields[dayFieldIndex + 2] ?? "*");
   // Croner can't count from the end of a month, so build one expression per month length with explicit days.
   const timesByMonthLength = new Map<number, ScheduledTimes>();
   for (const monthLength of [28, 29, 30, 31]) {
     const explicitDays = days.flatMap((day) => resolveDayOfMonth(day, monthLength)).join(",");
-    if (explicitDays === "") continue;
-    const expression = fields.map((field, i) => (i === dayFieldIndex ? explicitDays : field)).join(" ");
+    if (explicitDays === "" && !isWeekdayEnough) continue;
+    const expression = fields
+      .map((field, i) => (i === dayFieldIndex ? explicitDays || "*" : field))
+      .join(" ");
     timesByMonthLength.set(monthLength, createCronerTimes(expression, timeZone, dstRule));
   }
   return combineByMonthLength(timesByMonthLength, createCronerTimes("0 0 1 * *", timeZone, "cron"));
