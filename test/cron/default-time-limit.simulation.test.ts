@@ -92,7 +92,7 @@ describe("the default time limit", () => {
 
   it("is 24 hours for withQStash on a host that reports no deadline", async () => {
     const options = { store: () => memoryStore(), env: { CRON_SECRET: "0123456789abcdef" }, ttlMs };
-    const headers = { authorization: `Bearer ${options.env.CRON_SECRET}` };
+    const headers = { authorization: `Bearer ${options.env.CRON_SECRET}`, "upstash-message-id": "msg_1" };
     const request = new Request("http://app/", { method: "POST", headers });
     expect(
       await hoursHeld((work) =>

@@ -8,7 +8,11 @@ type Work = (run: Attempt) => void;
 
 function deliverOnVercel(work: Work): Promise<Response> {
   const route = vercelCron("job", work, { store: memoryStore(), env: { CRON_SECRET: "secret" } });
-  return route(new Request("https://app.example/cron", { headers: { authorization: "Bearer secret" } }));
+  return route(
+    new Request("https://app.example/cron", {
+      headers: { authorization: "Bearer secret", "x-vercel-cron-schedule": "0 3 * * *" },
+    }),
+  );
 }
 
 it.each<[string, (work: Work) => Promise<unknown>]>([

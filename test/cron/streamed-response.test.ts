@@ -67,7 +67,9 @@ it("makes a wrapper respond with 500 if the stream fails", async () => {
   vi.spyOn(console, "error").mockImplementation(() => {});
   const options = { store: memoryStore(), env: { CRON_SECRET: "secret" } };
   const route = vercelCron("report", () => streamOf(throwing("broken")), options);
-  const request = new Request("https://app.example/cron", { headers: { authorization: "Bearer secret" } });
+  const request = new Request("https://app.example/cron", {
+    headers: { authorization: "Bearer secret", "x-vercel-cron-schedule": "0 3 * * *" },
+  });
   expect((await route(request)).status).toBe(500);
 });
 

@@ -115,6 +115,10 @@ it("vercelCron uses the documented default ttlMs", async () => {
     env: { CRON_SECRET: "secret" },
     onEvent: (event) => event.type === "acquired" && ttlsMs.push(event.ttlMs),
   });
-  await route(new Request("https://app.example/report", { headers: { authorization: "Bearer secret" } }));
+  await route(
+    new Request("https://app.example/report", {
+      headers: { authorization: "Bearer secret", "x-vercel-cron-schedule": "0 3 * * *" },
+    }),
+  );
   expect(ttlsMs.map(String)).toEqual([documentedFor("CronHandlerOptions.ttlMs")[0]]);
 });

@@ -17,6 +17,7 @@ const SECRET = "0123456789abcdef";
 const [FULL, SMALL] = ["0 6 * * *", "*/15 * * * *"];
 const ctx = { waitUntil: () => {} };
 
+const EXTRA_RUN = { "holdfast-extra-run": "rerun" };
 const tomorrowAtSix = () => Math.ceil(Date.now() / DAY_MS) * DAY_MS + 6 * HOUR_MS;
 const work = (ms: number) => sleepUntil(Date.now() + ms);
 
@@ -164,9 +165,12 @@ onEveryEngine("cron platform handlers", (f) => {
       expect(logged).toEqual([expect.stringContaining("CRON_SECRET isn't set")]);
     });
 
-    it("responds with 500 and logs the error if the job fails", async () => {
+    it("responds with 500 and logs the error and how to finish the run if the job fails", async () => {
       const answer = await vercelCron(f.name(), throwing("no rows"))(vercelRequest(FULL));
-      expect([answer.status, logged]).toEqual([500, [expect.stringContaining("no rows")]]);
+      expect([answer.status, logged]).toEqual([
+        500,
+        [expect.stringContaining("To finish it"), expect.stringContaining("no rows")],
+      ]);
     });
 
     it.each([0, 50_000])(
@@ -196,12 +200,12 @@ onEveryEngine("cron platform handlers", (f) => {
       expect((await route(vercelRequest(FULL))).status).toBe(200);
     });
 
-    it("runs once for two manual requests after the scheduled run has succeeded", async () => {
+    it("runs once for two requests with one extra run's name after the scheduled run has succeeded", async () => {
       await sleepUntil(tomorrowAtSix());
       const fn = vi.fn();
       const route = vercelCron(f.name(), fn, { onMissed: () => {} });
       for (const schedule of [FULL, undefined, undefined])
-        expect((await route(vercelRequest(schedule))).status).toBe(200);
+        expect((await route(vercelRequest(schedule, EXTRA_RUN))).status).toBe(200);
       expect(fn).toHaveBeenCalledTimes(2);
     });
 
@@ -209,7 +213,7 @@ onEveryEngine("cron platform handlers", (f) => {
       [FULL, 55],
       ["0 6,18 * * *", 14],
     ])(
-      "after a manual run, still lets schedule %s be %i minutes late before reporting it as missed",
+      "after an extra run, still lets schedule %s be %i minutes late before reporting it as missed",
       async (schedule, minutes) => {
         const [job, six] = [f.name(), tomorrowAtSix()];
         const route = vercelCron(job, () => {}, { schedule });
@@ -217,7 +221,7 @@ onEveryEngine("cron platform handlers", (f) => {
         await sleepUntil(six);
         await route(vercelRequest(schedule));
         await sleepUntil(six + 20 * HOUR_MS);
-        await route(vercelRequest());
+        await route(vercelRequest(undefined, EXTRA_RUN));
         await sleepUntil(six + DAY_MS + minutes * MINUTE_MS);
         expect(await state()).toBe("succeeded");
         await work(10 * MINUTE_MS);

@@ -35,7 +35,11 @@ onEveryEngine("a job that fails while a step is running", () => {
       overlap: "queue",
       lockAtMostForMs: MINUTE_MS,
     });
-    await route(new Request("https://app.example/cron", { headers: { authorization: "Bearer secret" } }));
+    await route(
+      new Request("https://app.example/cron", {
+        headers: { authorization: "Bearer secret", "upstash-message-id": "msg_1" },
+      }),
+    );
     expect(await createCron({ store }).history("billing")).toMatchObject([{ error: declined("slow").error }]);
   });
 

@@ -63,7 +63,7 @@ it("the scheduled Lambda example reports a handler error to Lambda, and runs aga
 it("the scheduled Lambda example fails without running if the event time is an unreplaced placeholder", async () => {
   const event = { ...EVENT, time: "<aws.scheduler.scheduled-time>" };
   expect(await runtimes[0]?.invoke(event)).toMatchObject({
-    error: { errorMessage: expect.stringContaining("manual") },
+    error: { errorMessage: expect.stringContaining("placeholders") },
   });
   expect(reports).toEqual([]);
 });

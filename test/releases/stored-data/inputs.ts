@@ -45,8 +45,8 @@ export function paymentRequest(key: string, { type = "application/json", body = 
 
 export const LAMBDA_EVENTS = {
   scheduled: { time: atHour(0), resources: ["arn:aws:events:us-east-1:123456789012:rule/report"] },
-  /** Has no time, so only Lambda's request ID identifies it. */
-  manual: { manual: true, to: "ann" },
+  /** A run that an operator started. Builds through 0b54be75 read `manual`, and later ones read `extraRun`. */
+  manual: { manual: true, extraRun: "rerun", to: "ann" },
 } as const;
 export const lambdaContext = () => ({ awsRequestId: "request-1", getRemainingTimeInMillis: () => MINUTE_MS });
 

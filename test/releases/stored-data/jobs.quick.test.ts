@@ -82,12 +82,17 @@ forEachFixture("platformJobs", "platform deliveries", (f) => {
     expect(work).toHaveBeenCalledOnce();
   });
 
-  it.each(Object.entries(LAMBDA_EVENTS))(
-    "withEventBridge doesn't repeat a %s invocation",
-    async (job, event) => {
-      using _warnings = vi.spyOn(console, "warn").mockImplementation(() => {});
-      const handler = withEventBridge(job, async (_: object) => "again", { store: f.store });
-      expect(await handler(event, lambdaContext())).toBe("done");
-    },
-  );
+  it("withEventBridge doesn't repeat a scheduled invocation", async () => {
+    const handler = withEventBridge("scheduled", async (_: object) => "again", { store: f.store });
+    expect(await handler(LAMBDA_EVENTS.scheduled, lambdaContext())).toBe("done");
+  });
+
+  it("cron.run doesn't repeat a run that an operator started on Lambda", async () => {
+    const cron = createCron({ store: f.store });
+    const [{ occurrence = "" } = {}] = await cron.history("manual");
+    expect(await cron.run({ job: "manual", occurrence }, vi.fn())).toMatchObject({
+      why: "succeeded",
+      result: "done",
+    });
+  });
 });

@@ -12,6 +12,8 @@ import type { JobContext } from "../job/lock-and-start-separately.ts";
 import { parseRunOptions } from "../job/parse-run-options.ts";
 import type { CronRunOptions } from "../job/run-options.ts";
 import { type AwaitStream, createStreamWaiter } from "./await-returned-stream.ts";
+import { type ExtraRun, rejectRecordedName } from "./extra-run.ts";
+import { type DescribeResend, logHowToFinish, logResend } from "./failed-run-advice.ts";
 import { type CronHandlerOptions, defaultsFor, pickRunOptions } from "./handler-options.ts";
 import {
   abortBeforeLimit,
@@ -49,6 +51,9 @@ interface Invocation {
   readonly client: CronOptions;
   readonly run: Partial<CronRunOptions>;
   readonly origin: DeliveryOrigin;
+  readonly extraRun?: ExtraRun | undefined;
+  /** Omitted if the platform's deliveries can't be sent again. */
+  readonly describeResend?: DescribeResend;
   /** Aborts when retrying would be pointless. */
   readonly stopRetryingSignal?: AbortSignal;
   /** The delivery's remaining time, if the platform reports it. */
@@ -83,7 +88,9 @@ export function createInvocationHandler(
   );
   checkClientOptions(apiName, options);
 
-  return async ({ client, run, origin, stopRetryingSignal, reportedTimeLimit }, callback) => {
+  return async (invocation, callback) => {
+    const { client, run, origin, extraRun, describeResend, stopRetryingSignal, reportedTimeLimit } =
+      invocation;
     let deliveryStage: DeliveryStage = enforcesTimeLimit ? "connecting" : "running";
     const jobContext = createContext(apiName, client, options, () => {
       if (deliveryStage === "connecting") deliveryStage = "waiting";
@@ -112,23 +119,30 @@ export function createInvocationHandler(
       signal,
       throwOnFailure: false,
     };
-    // `onMissed` and `timeZone` require a schedule, so they're dropped if there isn't one, as may happen in a manual
+    // `onMissed` and `timeZone` require a schedule, so they're dropped if there isn't one, as may happen in an extra
     // run.
     const { onMissed: _onMissed, timeZone: _timeZone, ...optionsWithoutSchedule } = callOptions;
     const { firedBy } = run;
     const deliveryEnd = new AbortController();
+    let startedRun: Run | undefined;
     const startCallback = (jobRun: Run) => {
+      startedRun = jobRun;
       deliveryStage = "running";
       return callback({ ...jobRun, firedBy }, createStreamWaiter(jobRun.signal, deliveryEnd.signal));
     };
     try {
+      if (extraRun) await rejectRecordedName(jobContext, callOptions.job, extraRun, signal);
       const effectiveOptions = (callOptions.schedule ?? firedBy) ? callOptions : optionsWithoutSchedule;
       const outcome = await handleDelivery(jobContext, effectiveOptions, startCallback, {
         ...origin,
         waitsUntilNextTime: userOptions.waitMs === undefined,
       });
       logDuplicate(outcome);
+      logHowToFinish(outcome, describeResend);
       return outcome;
+    } catch (error) {
+      if (startedRun) logResend(startedRun, describeResend);
+      throw error;
     } finally {
       deliveryEnd.abort();
       timeLimitAbort.stop();

@@ -3,10 +3,17 @@ import { stringifyWithin } from "../../core/stringify-within.ts";
 import { isResponse } from "../../runs/results/classify-response.ts";
 import { FailedResponse } from "../../runs/results/detect-failure.ts";
 import type { Outcome } from "../job/delivery-outcome.ts";
+import { isRejectedRequest } from "./extra-run.ts";
+import { describeForce } from "./failed-run-advice.ts";
 
+// An outcome doesn't say which options the call had, so these don't tell the caller to set one.
 const SKIP_MESSAGES = {
-  running: "it's running elsewhere and may still fail. Retry, or set whenRunning to 'wait'.",
-  overlap: "another occurrence of the job is running. Retry later, set overlap to 'queue', or raise waitMs.",
+  running:
+    "it's running elsewhere and may still fail. Retry later. A delivery waits up to waitMs for that run, unless " +
+    "whenRunning is 'skip'.",
+  overlap:
+    "another occurrence of the job is running. Retry later. A delivery waits up to waitMs for its turn, unless " +
+    "overlap is 'skip'.",
   "too-soon": "another occurrence started less than lockAtLeastForMs ago. Retry later.",
   succeeded:
     "this call doesn't match a scheduled time, and the latest scheduled run already succeeded. Check that the " +
@@ -46,6 +53,7 @@ export function responseForOutcome(outcome: Outcome<unknown>, rerunAdvice: strin
   const why = outcome.outcome === "skipped" ? outcome.why : undefined;
   const body = { job, occurrence, outcome: outcome.outcome, ...(why && { why }) };
   if (hasSucceeded(outcome)) return jsonResponse(200, { ...body, ...toJsonSafeResult(resultIfAny(outcome)) });
+  if (outcome.outcome === "gave-up") return jsonResponse(500, { ...body, detail: describeForce(outcome) });
   if (outcome.outcome !== "skipped") return jsonResponse(500, body);
   if (outcome.why === "succeeded")
     return jsonResponse(409, { ...body, lateMs: outcome.lateMs, detail: rerunAdvice });
@@ -77,9 +85,11 @@ export function jsonResponse(status: number, body: object, headers: Record<strin
  */
 export function holdfastErrorResponse(job: string, error: unknown): Response {
   if (!(error instanceof HoldfastError)) throw error;
-  console.error(`holdfast: ${job} failed:`, error);
   const { code, message } = error;
-  return jsonResponse(code === "unavailable" ? 503 : 500, { job, outcome: "error", code, detail: message });
+  const body = { job, outcome: "error", code, detail: message };
+  if (isRejectedRequest(error)) return jsonResponse(400, body);
+  console.error(`holdfast: ${job} failed:`, error);
+  return jsonResponse(code === "unavailable" ? 503 : 500, body);
 }
 
 /** The work is done, so an unserializable or oversized result must not cause an error response. */
@@ -99,7 +109,8 @@ function toJsonSafeResult(result: unknown): object {
  *
  * @throws HoldfastError `timeout` if the run was skipped and hasn't succeeded.
  * @throws HoldfastError `refused` if the run was skipped and doesn't match a scheduled time.
- * @throws The last attempt's error if the run failed or ran out of attempts.
+ * @throws HoldfastError `refused` if earlier deliveries used up the run's attempts. Rerun it with `force`.
+ * @throws The last attempt's error if this delivery ran the job and it failed.
  * @example
  * ```ts
  * Deno.cron("report", schedule, async () => {
@@ -117,7 +128,11 @@ export function requireDone<O extends Outcome<unknown>>(outcome: O): O {
     );
   const error = "error" in outcome ? outcome.error : undefined;
   if (error instanceof Error) throw error;
-  throw new HoldfastError("refused", `${runDescription} failed: ${String(error ?? "no attempts left")}`);
+  const advice = outcome.outcome === "gave-up" ? ` (no attempts left). ${describeForce(outcome)}` : "";
+  throw new HoldfastError(
+    "refused",
+    `${runDescription} failed: ${String(error ?? "unknown error")}${advice}`,
+  );
 }
 
 function hasSucceeded(outcome: Outcome<unknown>): boolean {

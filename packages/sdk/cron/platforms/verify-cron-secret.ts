@@ -44,3 +44,25 @@ export async function hasValidSecret(headers: Headers, secrets: readonly string[
   const matches = await Promise.all(secrets.map((secret) => hasBearerToken(headers, secret)));
   return matches.includes(true);
 }
+
+/**
+ * Removes the secret from the query string, where many routes also accept it. The query becomes part of a trigger's
+ * name and of logged commands, and the secret belongs in neither.
+ */
+export function withoutSecret(search: string, secrets: readonly string[]): string {
+  const secretSuffixes = secrets
+    .flatMap((secret) => [secret, encodeURIComponent(secret)])
+    .map((secretVariant) => encodeQueryText(`=${secretVariant}`));
+  const parameters = search.slice(1).split("&");
+  const query = parameters
+    .filter((parameter) => !secretSuffixes.some((suffix) => parameter.endsWith(suffix)))
+    .join("&");
+  return query && `?${query}`;
+}
+
+/** `URL` automatically escapes some query characters, including quotes. */
+function encodeQueryText(text: string): string {
+  const url = new URL("https://app.example");
+  url.search = text;
+  return url.search.slice(1);
+}

@@ -6,7 +6,8 @@ import { contextFor, SCHEDULE_ARN_PREFIX } from "./invoke-lambda.ts";
 const ARN = `${SCHEDULE_ARN_PREFIX}default/report`;
 
 beforeEach(() => {
-  for (const level of ["info", "warn"] as const) vi.spyOn(console, level).mockImplementation(() => {});
+  for (const level of ["info", "warn", "error"] as const)
+    vi.spyOn(console, level).mockImplementation(() => {});
 });
 afterEach(() => void vi.restoreAllMocks());
 
@@ -36,7 +37,7 @@ it.each([
   ].map((time) => [time, ARN, `"${time}", isn't a timestamp`]),
   ["1970-01-01T00:00:00Z", ARN, "no scheduled time"],
 ])(
-  "withEventBridge rejects the time %j with the ARN %s, unless the event is a manual run",
+  "withEventBridge rejects the time %j with the ARN %s, even if the event names an extra run",
   async (time, arn, advice) => {
     const work = vi.fn(async (_event: object) => {});
     const handler = withEventBridge("report", work, { store: memoryStore() });
@@ -46,18 +47,19 @@ it.each([
       message: expect.stringContaining(advice),
     });
     expect(() => fromEventBridge(event)).toThrow(advice);
+    await expect(handler({ ...event, extraRun: "rerun" }, contextFor(30_000))).rejects.toThrow(advice);
     expect(work).not.toHaveBeenCalled();
-    await handler({ ...event, manual: true }, contextFor(30_000));
+    await handler({ extraRun: "rerun" }, contextFor(30_000));
     expect(work).toHaveBeenCalledOnce();
   },
 );
 
-it.each([{}, null, { key1: "value1" }, { manual: "false" }, { time: "2026-01-01T02:00:00Z", resources: [] }])(
-  "withEventBridge rejects the event %j and says how to run the job manually",
+it.each([{}, null, { key1: "value1" }, { manual: true }, { time: "2026-01-01T02:00:00Z", resources: [] }])(
+  "withEventBridge rejects the event %j and says how to start an extra run",
   async (event) => {
     const work = vi.fn(async (_event: unknown) => {});
     const handler = withEventBridge("report", work, { store: memoryStore() });
-    await expect(handler(event, contextFor(30_000))).rejects.toThrow('{"manual": true}');
+    await expect(handler(event, contextFor(30_000))).rejects.toThrow('{"extraRun":"<name>"}');
     expect(work).not.toHaveBeenCalled();
   },
 );

@@ -61,14 +61,12 @@ onEveryEngine("withEventBridge", (f) => {
     expect([new Set(ends), counts]).toEqual([new Set(["ok"]), { runs: 4, peakConcurrency: 1 }]);
   });
 
-  it("runs each manual event under the job's lock, but skips a duplicate request ID", async () => {
+  it("runs each extra run once, under the job's lock", async () => {
     const { work, counts } = timedWork(1000);
     const handler = withEventBridge("report", work);
-    const manual = { manual: true };
-    const events = [event(), manual, manual, { ...event(), ...manual }, { ...event(), ...manual }];
+    const events = [event(), ...["a", "b", "b"].map((extraRun) => ({ extraRun }))];
     await Promise.all(events.map((one) => invoke(handler, one)));
-    for (const _ of [1, 2]) expect(await invoke(handler, manual, contextFor(30_000, "same-id"))).toBe("ok");
-    expect(counts).toEqual({ runs: 6, peakConcurrency: 1 });
+    expect(counts).toEqual({ runs: 3, peakConcurrency: 1 });
   });
 
   it.each([
@@ -83,13 +81,21 @@ onEveryEngine("withEventBridge", (f) => {
     expect(work).toHaveBeenCalledTimes(2);
   });
 
-  it("waits for a callback-style handler, even if it's declared with rest parameters", async () => {
-    const errors = ["no email", null];
-    const handler = withEventBridge<unknown, Context, number>("report", (...args) => {
-      void sleep(1000).then(() => args[2](errors.shift(), 3));
-    });
-    await expect(handler(event(), contextFor(30_000))).rejects.toThrow("no email");
-    expect(await handler(event(), contextFor(30_000))).toBe(3);
+  const callsBack: Handler<unknown, number> = (_event, _context, callback) => callback(null, 3);
+  it.each<[string, Handler<unknown, number>]>([
+    ["rest parameters", (...args) => void sleep(1000).then(() => void callsBack(...args))],
+    ["a default value", (given, context, callback = () => {}) => callsBack(given, context, callback)],
+    ["an async wrapper", async (...args) => callsBack(...args) ?? 0],
+  ])("fails the run if the handler calls a callback that's hidden by %s", async (_, hidden) => {
+    const invocation = withEventBridge("report", hidden)(event(), contextFor(30_000));
+    await expect(invocation).rejects.toThrow("takes a callback");
+    expect(await createCron().history("report")).toMatchObject([{ state: "failed" }]);
+  });
+
+  it("accepts a wrapper that passes all of its arguments to an async handler", async () => {
+    const inner: Handler<unknown, number> = async () => 3;
+    const wrapper: Handler<unknown, number> = (...args) => inner(...args);
+    expect(await withEventBridge("report", wrapper)(event(), contextFor(30_000))).toBe(3);
   });
 
   it.each<[string, (context: Context) => void, string, unknown]>([
@@ -160,7 +166,7 @@ onEveryEngine("withEventBridge", (f) => {
     },
   );
 
-  it("suggests an async function if the handler neither returns a promise nor calls its callback", async () => {
+  it("suggests an async function if the handler doesn't return a promise", async () => {
     const context = contextFor(6000);
     await expect(withEventBridge("report", () => {})(event(), context)).rejects.toThrow("async function");
     expect(context.getRemainingTimeInMillis()).toBeGreaterThan(0);
@@ -173,7 +179,7 @@ onEveryEngine("withEventBridge", (f) => {
       const handler = withEventBridge("report", work, { schedule, timeZone: "Europe/Berlin" });
       for (const minutesAgo of [1, 0, 0])
         expect(await invoke(handler, event(undefined, minutesAgo))).toBe("ok");
-      expect([await invoke(handler, { manual: true }), counts.runs]).toEqual(["ok", 3]);
+      expect([await invoke(handler, { extraRun: "rerun" }), counts.runs]).toEqual(["ok", 3]);
     },
   );
 
@@ -258,9 +264,16 @@ it("withEventBridge throws on invalid options, and its handler rejects a call wi
   await expect(create({})({} as never, undefined as never)).rejects.toThrow("(event, context)");
 });
 
+it("withEventBridge throws if the handler declares a callback", () => {
+  const withCallback: ScheduledHandler = async (_event, _context, _callback) => {};
+  const withoutCallback: ScheduledHandler = async (_event, _context) => {};
+  expect(() => withEventBridge("report", withCallback)).toThrow("takes a callback");
+  expect(() => withEventBridge("report", withoutCallback)).not.toThrow();
+});
+
 it("withEventBridge is compatible with the handler types in @types/aws-lambda", () => {
   const scheduled: ScheduledHandler = async () => {};
-  const withResult: Handler<ScheduledEvent, number> = (_event, _context, callback) => callback(null, 3);
+  const withResult: Handler<ScheduledEvent, number> = async () => 3;
   const annotated = async (event: ScheduledEvent, context: Context) => event.id + context.functionName;
   expectTypeOf(withEventBridge("a", scheduled)).toExtend<ScheduledHandler>();
   expectTypeOf(withEventBridge("b", withResult)).toExtend<Handler<ScheduledEvent, number>>();

@@ -116,7 +116,7 @@ it.each<[number, string, CronHandlerOptions, object]>([
   [2, "a late event", { schedule: "rate(2 days)" }, eventAt(2 * MINUTE_MS - 2 * DAY_MS)],
   [10, "a punctual event", { schedule: "rate(1 hour)" }, eventAt(0)],
   [10, "a punctual event", { schedule: "rate(often)" }, eventAt(0)],
-  [10, "a manual run", { schedule: "rate(1 minute)" }, { manual: true }],
+  [10, "an extra run", { schedule: "rate(1 minute)" }, { extraRun: "rerun" }],
   [4, "a punctual event", { schedule: "rate(1 minute)", waitMs: 4 * MINUTE_MS }, eventAt(0)],
   [0, "a punctual event", { waitMs: 0 }, eventAt(0)],
   // The run that holds the lock may still fail, so a duplicate of it must be retried.

@@ -74,11 +74,14 @@ onEveryEngine("withQStash", (f) => {
     expect(signal?.aborted).toBe(false);
   });
 
-  it("runs the handler for every request without a message ID, under the same lock as messages", async () => {
+  it("runs the handler once for each extra run's name, under the same lock as messages", async () => {
     const { work, counts } = timedWork(1000);
     const route = withQStash("report", work, QUEUE);
-    const manual = () => new Request(ROUTE_URL, { headers: { authorization: `Bearer ${CRON_SECRET}` } });
-    const requests = [await signedRequest("msg_1"), await signedRequest(undefined), manual(), manual()];
+    const extraRun = (name: string) =>
+      new Request(ROUTE_URL, {
+        headers: { authorization: `Bearer ${CRON_SECRET}`, "holdfast-extra-run": name },
+      });
+    const requests = [await signedRequest("msg_1"), ...["a", "b", "b", "c"].map(extraRun)];
     await Promise.all(requests.map((request) => route(request)));
     expect(counts).toEqual({ runs: 4, peakConcurrency: 1 });
   });

@@ -100,7 +100,8 @@ it("withQStash ignores the signed URL's origin and query encoding unless the url
 });
 
 it("withQStash accepts CRON_SECRET as a bearer token, and rejects all requests if no secret or key is set", async () => {
-  const bearer = (token: string) => new Request(ROUTE_URL, { headers: { authorization: `Bearer ${token}` } });
+  const bearer = (token: string) =>
+    new Request(ROUTE_URL, { headers: { authorization: `Bearer ${token}`, "holdfast-extra-run": "rerun" } });
   expect([await isAccepted(bearer(CRON_SECRET)), await isAccepted(bearer("wrong"))]).toEqual([true, false]);
   for (const name of Object.keys(ENV)) vi.stubEnv(name, "");
   for (const request of [bearer(""), bearer("undefined"), await signedRequest("msg_1")])
@@ -166,7 +167,9 @@ it.each<[string, MessageOptions]>([
 
 it("withQStash rejects the process's signing key and CRON_SECRET if the env option has others", async () => {
   const env = { QSTASH_CURRENT_SIGNING_KEY: "sig_other", CRON_SECRET: "another-secret" };
-  const manualRun = new Request(ROUTE_URL, { headers: { authorization: `Bearer ${CRON_SECRET}` } });
+  const manualRun = new Request(ROUTE_URL, {
+    headers: { authorization: `Bearer ${CRON_SECRET}`, "holdfast-extra-run": "rerun" },
+  });
   for (const request of [await signedRequest("msg_1"), manualRun])
     expect([await isAccepted(request, { env }), await isAccepted(request)]).toEqual([false, true]);
 });

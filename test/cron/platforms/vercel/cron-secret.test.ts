@@ -27,7 +27,7 @@ function route(CRON_SECRET: string) {
 describe.each([`"${SECRET}"`, `'${SECRET}'`, ` "${SECRET}"\n`])("CRON_SECRET stored as %j", (stored) => {
   it("is accepted with or without the stored quotes, but not in backticks", async () => {
     const { call } = route(stored);
-    const send = (token: string) => call({ authorization: `Bearer ${token}` });
+    const send = (token: string) => call({ authorization: `Bearer ${token}`, "holdfast-extra-run": "rerun" });
     expect([await send(stored), await send(SECRET), await send(`\`${SECRET}\``)]).toEqual([200, 200, 401]);
   });
 
@@ -83,6 +83,6 @@ it.each<[string, string | undefined, boolean]>([
 
 it("withVercelCron rejects the process's CRON_SECRET if the env option has another", async () => {
   vi.stubEnv("CRON_SECRET", SECRET);
-  const headers = { authorization: `Bearer ${SECRET}` };
+  const headers = { authorization: `Bearer ${SECRET}`, "holdfast-extra-run": "rerun" };
   expect([await route("").call(headers), await route("another-secret").call(headers)]).toEqual([200, 401]);
 });

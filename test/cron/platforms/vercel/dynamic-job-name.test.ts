@@ -13,7 +13,10 @@ const [NIGHTLY, HOURLY] = ["0 0 * * *", "0 * * * *"];
 
 function delivery(query: string, schedule?: string, secret = CRON_SECRET): Request {
   return new Request(`https://app.example/api/cron${query}`, {
-    headers: { authorization: `Bearer ${secret}`, ...(schedule && { "x-vercel-cron-schedule": schedule }) },
+    headers: {
+      authorization: `Bearer ${secret}`,
+      ...(schedule ? { "x-vercel-cron-schedule": schedule } : { "holdfast-extra-run": "rerun" }),
+    },
   });
 }
 
@@ -63,7 +66,7 @@ onEveryEngine("a cron route that gets its job name from a function", (f) => {
     expect(handler).toHaveBeenCalledTimes(2);
   });
 
-  it("tracks missed runs against each task's own schedule, even after a manual run", async () => {
+  it("tracks missed runs against each task's own schedule, even after an extra run", async () => {
     const route = vercelCron(taskOf, () => {}, options());
     await route(delivery("?task=backup", NIGHTLY));
     await route(delivery("?task=sync", HOURLY));

@@ -167,7 +167,7 @@ onEveryEngine("wrapping an existing cron route", (f) => {
     expect(await answer.json()).toMatchObject({ job: "report@preview" });
   });
 
-  it("returns 409 for an off-schedule manual run with schedule headers, says to omit them, and runs without them", async () => {
+  it("returns 409 for an off-schedule request with schedule headers, says to name an extra run, and runs one", async () => {
     const fn = vi.fn();
     const route = vercelCron(f.name(), fn, options());
     await route(delivery());
@@ -175,9 +175,9 @@ onEveryEngine("wrapping an existing cron route", (f) => {
     const refused = await route(delivery());
     expect([refused.status, await refused.text()]).toEqual([
       409,
-      expect.stringContaining("without the x-vercel-cron-schedule and x-vercel-schedule-expression headers"),
+      expect.stringContaining("name an extra run in the holdfast-extra-run header"),
     ]);
-    expect((await route(delivery({}))).status).toBe(200);
+    expect((await route(delivery({ "holdfast-extra-run": "rerun" }))).status).toBe(200);
     expect(fn).toHaveBeenCalledTimes(2);
   });
 

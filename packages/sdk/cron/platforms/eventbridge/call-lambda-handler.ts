@@ -3,13 +3,23 @@ import { invalid } from "../../../core/errors.ts";
 import type { WithRun } from "../attach-run-property.ts";
 import { overrideMethods } from "../override-methods.ts";
 
-/** Accepts the `Handler` type of `@types/aws-lambda`. */
+/** Accepts an async function with the `Handler` type of `@types/aws-lambda`, which always declares a callback. */
 export type LambdaHandler<Event, Context, Result> = (
   event: Event,
   context: WithRun<Context>,
-  callback: (error?: Error | string | null, result?: Result) => void,
-  // biome-ignore lint/suspicious/noConfusingVoidType: a handler that uses the callback returns void.
+  callback: never,
+  // biome-ignore lint/suspicious/noConfusingVoidType: `Handler` returns this union.
 ) => Promise<Result> | void;
+
+/**
+ * After a callback, Lambda waits for the event loop to empty, which a wrapper can't do. So the run would succeed, and
+ * Lambda would freeze the process with work still pending.
+ *
+ * @throws HoldfastError `invalid-argument` if the handler declares a third parameter.
+ */
+export function rejectCallbackHandler(handler: { readonly length: number }): void {
+  if (handler.length > 2) throw callbackError();
+}
 
 /**
  * A handler that returns something other than a promise doesn't count as finished, because its work may still be
@@ -26,9 +36,17 @@ export async function callHandler<Event, Context, Result>(
     const done = (error?: unknown, value?: Result) => (error ? reject(error) : resolve(value));
     const fail = (error?: unknown) => reject(error ?? new Error("the handler called context.fail()."));
     // Up to Node.js 22, these methods end the invocation, and Lambda would freeze it before the run is recorded.
+    // Unlike a callback, they never wait for pending work, so ending the run loses none.
     const handlerContext =
       "succeed" in context ? overrideMethods(context, { succeed: resolve, fail, done }) : context;
-    const returnValue = handler(event, handlerContext, done);
+    // Rest parameters, a default value, or a wrapper can hide a callback from `rejectCallbackHandler`. Log the error
+    // too, because a wrapper's promise may have ended the run already.
+    const rejectCallback = () => {
+      const error = callbackError();
+      console.error(`holdfast: ${error.message}`);
+      reject(error);
+    };
+    const returnValue = handler(event, handlerContext, rejectCallback as never);
     if (typeof returnValue?.then === "function") returnValue.then(resolve, reject);
     else onAbort(context.run.signal, () => reject(handlerUnfinishedError()));
   });
@@ -40,9 +58,16 @@ export async function callHandler<Event, Context, Result>(
   return result;
 }
 
+function callbackError(): Error {
+  return invalid(
+    "withEventBridge doesn't support a handler that takes a callback, because Lambda would freeze its pending work. " +
+      "Make it an async function of (event, context) that awaits its work. Apply any middleware that takes a " +
+      "callback outside withEventBridge.",
+  );
+}
+
 function handlerUnfinishedError(): Error {
   return invalid(
-    "the withEventBridge handler didn't return a promise, and didn't call its callback before the run was aborted. " +
-      "Make it an async function that awaits its work.",
+    "the withEventBridge handler didn't return a promise. Make it an async function that awaits its work.",
   );
 }

@@ -4,7 +4,7 @@ const RATE_PATTERN = /^\s*rate\(\s*(\d+)\s*(minute|hour|day)s?\s*\)\s*$/;
 const UNIT_MS: Readonly<Record<string, number>> = { minute: MINUTE_MS, hour: HOUR_MS, day: DAY_MS };
 
 /**
- * Returns the time until a `rate(…)` schedule next fires, or `Infinity` for other schedules and for manual runs. A rate
+ * Returns the time until a `rate(…)` schedule next fires, or `Infinity` for other schedules and for extra runs. A rate
  * has no fixed times, so the intervals are counted from the event's time.
  */
 export function msUntilNextRateRun(schedule: string | undefined, scheduledAt: number | undefined): number {

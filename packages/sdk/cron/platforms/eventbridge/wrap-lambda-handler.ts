@@ -10,7 +10,7 @@ import { createInvocationHandler } from "../create-invocation-handler.ts";
 import type { CronHandlerOptions } from "../handler-options.ts";
 import { findJobName, type JobName } from "../job-name.ts";
 import { requireDone, resultIfAny } from "../outcome-to-http-response.ts";
-import { callHandler, type LambdaHandler } from "./call-lambda-handler.ts";
+import { callHandler, type LambdaHandler, rejectCallbackHandler } from "./call-lambda-handler.ts";
 import { describeInvocation, type LambdaContext } from "./describe-invocation.ts";
 import type { ScheduledEvent } from "./identify-occurrence.ts";
 import { msUntilNextRateRun } from "./rate-expression.ts";
@@ -27,12 +27,13 @@ export type { LambdaContext };
  * run at a time. Does no I/O until it's invoked.
  *
  * The handler gets its usual arguments. The run is available as `context.run`, and its `signal` aborts just before the
- * function times out. A duplicate returns the stored result. An event with `manual: true` is a manual run, which shares
- * the job's lock. Any other event without a scheduled time fails with `invalid-argument` before the handler starts.
+ * function times out. A duplicate returns the stored result. An event without a `time` can name an extra run in its
+ * `extraRun` field, and that run shares the job's lock. Any other event without a scheduled time fails with
+ * `invalid-argument` before the handler starts. A failed run logs the event that finishes it.
  *
- * The handler must return a promise, call its callback, or call `context.succeed`, `fail`, or `done`, so declare a
- * synchronous handler `async`. Otherwise, there's no way to tell whether its work has finished, and the invocation
- * fails just before the timeout.
+ * The handler must return a promise, so declare a synchronous handler `async`. Otherwise, there's no way to tell
+ * whether its work has finished, and the invocation fails just before the timeout. A handler that declares a callback is
+ * rejected, and calling one fails the run. On runtimes that have them, `context.succeed`, `fail`, and `done` end the run.
  *
  * The invocation fails, so that Lambda retries it, if the handler throws, leaves work unfinished, or returns a
  * failure, such as a `statusCode` of 400 or higher. It also fails if the database is unavailable, or if another run
@@ -85,6 +86,7 @@ export function withEventBridge<
     handler,
     checkOptions(options),
   );
+  rejectCallbackHandler(handler);
 
   return async (event, context) => {
     if (typeof context?.getRemainingTimeInMillis !== "function")
@@ -98,7 +100,7 @@ export function withEventBridge<
         'withEventBridge\'s job name function returned no name, or one built from "undefined" or "null". Check that ' +
           "the event has the expected fields.",
       );
-    const { occurrence, origin, scheduledAt } = await describeInvocation(jobName, event, context);
+    const { occurrence, scheduledAt, ...delivery } = await describeInvocation(jobName, event, context);
     const reportedTimeLimit = {
       ms: context.getRemainingTimeInMillis(),
       settingName: "the function's timeout",
@@ -115,7 +117,7 @@ export function withEventBridge<
         waitUntil: (backgroundPromise: Promise<unknown>) => void backgroundWork.push(backgroundPromise),
       },
       run: { ...platformSettings.run, job: jobName, occurrence, waitMs },
-      origin,
+      ...delivery,
       reportedTimeLimit,
     };
     try {
@@ -166,13 +168,19 @@ function checkOutcome(
     console.info(`holdfast: skipped ${outcome.job} ${outcome.occurrence}: another run holds the job's lock.`);
     return outcome;
   }
-  // `requireDone` would also throw, but its error advises turning on waiting, which is already the default here.
-  if (skipReason === "overlap" || (skipReason === "running" && whenRunning !== "skip"))
+  // `requireDone` would also throw, but it doesn't know the options, or that the function's timeout limits the wait.
+  if (skipReason === "running" && whenRunning === "skip")
+    throw new HoldfastError(
+      "timeout",
+      `run ${outcome.occurrence} of the job ${JSON.stringify(outcome.job)} is running elsewhere and may still fail. ` +
+        "To wait for its result, set whenRunning to 'wait'.",
+    );
+  if (skipReason === "overlap" || skipReason === "running")
     throw new HoldfastError(
       "timeout",
       `timed out waiting for another run of the job ${JSON.stringify(outcome.job)}, so the handler didn't start. To ` +
-        "wait longer, increase the Lambda function's timeout. If you set waitMs or schedule, also set a longer " +
-        "waitMs. To drop overlapping runs without failing, set overlap to 'skip'.",
+        "wait longer, increase the Lambda function's timeout. If you set waitMs or schedule, also set a longer waitMs." +
+        (skipReason === "overlap" ? " To drop overlapping runs without failing, set overlap to 'skip'." : ""),
     );
   return requireDone(outcome);
 }

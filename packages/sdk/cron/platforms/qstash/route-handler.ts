@@ -12,6 +12,7 @@ import { answerFor, holdfastErrorResponse } from "../outcome-to-http-response.ts
 import { findVercelTimeLimit } from "../vercel-deadline.ts";
 import { hasValidSecret, readSecrets } from "../verify-cron-secret.ts";
 import { awaitWorkerBackgroundWork } from "./await-background-work.ts";
+import { describeInvocation } from "./describe-invocation.ts";
 import { type HonoContext, type IncomingRequest, readIncomingRequest } from "./incoming-request.ts";
 import { withRetryDelay } from "./retry-after.ts";
 import {
@@ -38,8 +39,9 @@ const MAX_WORKER_WAIT_REQUESTS = 9;
  * and work passed to `ctx.waitUntil` is part of the run, so the response waits for it.
  *
  * The route returns 401 unless the request is signed with `QSTASH_CURRENT_SIGNING_KEY`, `QSTASH_NEXT_SIGNING_KEY`, or
- * their regional variants, or has `CRON_SECRET` as its bearer token. A request without a message ID is a manual run,
- * which shares the job's lock unless `overlap` is `"allow"`.
+ * their regional variants, or has `CRON_SECRET` as its bearer token. A request without a message ID must name an extra
+ * run in the `holdfast-extra-run` header, or it gets a 400. An extra run shares the job's lock unless `overlap` is
+ * `"allow"`. A failed run logs the request that finishes it.
  *
  * The run fails if the handler throws, or returns a non-2xx response or another failure such as an `Error`. QStash's
  * retry then runs it again. The handler's response or error reaches the framework unchanged, once the response's body
@@ -90,12 +92,20 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
 
   return async (requestOrContext, ...rest) => {
     const incomingRequest = readIncomingRequest([requestOrContext, ...rest]);
-    const rejection = await authorize(incomingRequest, options);
+    const envSources = [options.env ?? {}, incomingRequest.worker?.env ?? {}, processEnv()];
+    const rejection = await authorize(incomingRequest, envSources, options.url);
     if (rejection) return rejection;
     const jobName = await findJobName(job as JobName<[Input, ...Rest]>, [requestOrContext, ...rest]);
     if (jobName === undefined) return missingNameResponse(platformSettings.maker);
 
     const { request, worker } = incomingRequest;
+    let delivery: ReturnType<typeof describeInvocation>;
+    try {
+      delivery = describeInvocation(request, jobName, options.url, readSecrets(envSources));
+    } catch (error) {
+      return holdfastErrorResponse(jobName, error);
+    }
+    const { occurrence, extraRun, describeResend } = delivery;
     const { store } = options as QStashRouteOptions<[Input, ...Rest]>;
     const storeOptions = isStoreFunction(store) && { store: store(requestOrContext, ...rest) };
     const reportedTimeLimit = findVercelTimeLimit();
@@ -107,14 +117,15 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
       },
       run: {
         job: jobName,
-        // Manual runs may have different bodies, so each one is its own occurrence.
-        occurrence: request.headers.get("upstash-message-id") || `by hand ${crypto.randomUUID()}`,
+        occurrence,
         waitMs: Math.floor(Math.min(MINUTE_MS, (reportedTimeLimit?.ms ?? USUAL_RUN_MS) / 2)),
         // Turn off retries within this delivery, because its body can only be read once. Setting `attempts` would
         // otherwise turn them on.
         backoff: undefined as never,
       },
       origin: { usualRunMs: USUAL_RUN_MS, ...(worker && { maxWaitRequests: MAX_WORKER_WAIT_REQUESTS }) },
+      extraRun,
+      describeResend,
       reportedTimeLimit,
     };
     let handlerPromise: Promise<unknown> | undefined;
@@ -140,9 +151,9 @@ export function withQStash<Input extends Request | HonoContext = Request, Rest e
 /** The reason for a 401 is only logged, because the caller could be anyone. */
 async function authorize(
   incomingRequest: IncomingRequest,
-  { env, url }: Omit<QStashOptions, "store">,
+  envSources: readonly object[],
+  url: string | undefined,
 ): Promise<Response | undefined> {
-  const envSources = [env ?? {}, incomingRequest.worker?.env ?? {}, processEnv()];
   if (await hasValidSecret(incomingRequest.request.headers, readSecrets(envSources))) return undefined;
   const readEnv = (name: string) =>
     envSources.map((envSource) => readVariable(envSource, name)).find(Boolean) ?? "";

@@ -26,7 +26,7 @@ export async function findSignatureProblem(
 ): Promise<string | undefined> {
   const token = request.headers.get("upstash-signature");
   if (!token)
-    return "it has no Upstash-Signature header. For a manual run, set CRON_SECRET and send it as a bearer token";
+    return "it has no Upstash-Signature header. To call the route yourself, set CRON_SECRET and send it as a bearer token";
   const signingKeys = readSigningKeys(request.headers, readEnv);
   if (signingKeys.length === 0)
     return (

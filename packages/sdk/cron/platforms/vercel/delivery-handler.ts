@@ -25,8 +25,8 @@ const DEFAULT_TIME_LIMIT_MS = 5 * MINUTE_MS;
 export const LOCK_AT_MOST_FOR_MS = 30 * MINUTE_MS;
 
 const RERUN_HINT =
-  "the latest scheduled run already succeeded, so the job didn't run. To rerun it manually, call " +
-  "this route with the secret and without the x-vercel-cron-schedule and x-vercel-schedule-expression headers.";
+  "the latest scheduled run already succeeded, so the job didn't run. To run everything again, name an extra run " +
+  "in the holdfast-extra-run header, and omit the x-vercel-cron-schedule and x-vercel-schedule-* headers.";
 
 type JobCallback = (run: ScheduledRun, awaitStream: AwaitStream) => Promise<unknown>;
 
@@ -77,7 +77,7 @@ export function createDeliveryHandler<Args extends unknown[]>(
     callback: JobCallback,
     secrets: readonly string[],
   ) {
-    const { run, origin } = await describeInvocation(
+    const { run, ...delivery } = await describeInvocation(
       adapter.request,
       job,
       options.schedule,
@@ -88,7 +88,7 @@ export function createDeliveryHandler<Args extends unknown[]>(
     const invocation = {
       client: { host: "vercel" },
       run: { ...platformSettings.run, ...run },
-      origin,
+      ...delivery,
       stopRetryingSignal: retryController.signal,
       reportedTimeLimit: findVercelTimeLimit(),
     };

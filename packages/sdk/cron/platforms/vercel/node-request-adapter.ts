@@ -3,6 +3,7 @@
 /** The part of an `IncomingMessage` that identifies a delivery. */
 export interface NodeRequest {
   readonly url?: string | undefined;
+  readonly method?: string | undefined;
   /** Express strips the router's path from `url` and keeps the full URL here. */
   readonly originalUrl?: string | undefined;
   readonly headers: { readonly [name: string]: string | readonly string[] | undefined };
@@ -19,12 +20,12 @@ export interface NodeResponse {
   once?(event: "close" | "pipe", listener: () => void): unknown;
 }
 
-export function toWebRequest({ url = "/", originalUrl = url, headers }: NodeRequest) {
+export function toWebRequest({ url = "/", originalUrl = url, method, headers }: NodeRequest) {
   const webHeaders = new Headers();
   // `Headers` rejects HTTP/2 pseudo-headers.
   for (const [name, value] of Object.entries(headers))
     if (value !== undefined && !name.startsWith(":")) webHeaders.set(name, String(value));
-  return { url: new URL(originalUrl, "http://localhost").href, headers: webHeaders };
+  return { url: new URL(originalUrl, "http://localhost").href, method, headers: webHeaders };
 }
 
 /**

@@ -13,6 +13,7 @@ import {
 /** The part of a `Request` that identifies a delivery. */
 export interface WebRequest {
   readonly url: string;
+  readonly method?: string | undefined;
   readonly headers: Headers;
 }
 
