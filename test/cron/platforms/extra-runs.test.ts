@@ -204,6 +204,17 @@ describe.each([VERCEL, QSTASH, LAMBDA])("$name", ({ wrap, scheduled, nameField, 
     expect([charged, new Set(await listOccurrences()).size]).toEqual([["a", "b"], 1]);
   });
 
+  it("logs the request if the run is aborted", async () => {
+    const controller = new AbortController();
+    const abort: Work = ({ signal }) => {
+      controller.abort();
+      signal.throwIfAborted();
+    };
+    expect(await wrap(abort, { signal: controller.signal })(scheduled)).not.toBe("ok");
+    expect(await wrap(() => {})(...readLog())).toBe("ok");
+    expect(new Set(await listOccurrences()).size).toBe(1);
+  });
+
   it("points to force, and not to an extra run, once the attempts are used up", async () => {
     const send = wrap(throwing("declined"), { attempts: 1 });
     await send(scheduled);

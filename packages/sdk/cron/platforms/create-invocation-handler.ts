@@ -12,7 +12,7 @@ import type { JobContext } from "../job/lock-and-start-separately.ts";
 import { parseRunOptions } from "../job/parse-run-options.ts";
 import type { CronRunOptions } from "../job/run-options.ts";
 import { type AwaitStream, createStreamWaiter } from "./await-returned-stream.ts";
-import { type ExtraRun, rejectRecordedName } from "./extra-run.ts";
+import type { ExtraRun } from "./extra-run.ts";
 import { type DescribeResend, logHowToFinish, logResend } from "./failed-run-advice.ts";
 import { type CronHandlerOptions, defaultsFor, pickRunOptions } from "./handler-options.ts";
 import {
@@ -131,7 +131,7 @@ export function createInvocationHandler(
       return callback({ ...jobRun, firedBy }, createStreamWaiter(jobRun.signal, deliveryEnd.signal));
     };
     try {
-      if (extraRun) await rejectRecordedName(jobContext, callOptions.job, extraRun, signal);
+      if (extraRun) await extraRun.rejectIfRecorded(jobContext, signal);
       const effectiveOptions = (callOptions.schedule ?? firedBy) ? callOptions : optionsWithoutSchedule;
       const outcome = await handleDelivery(jobContext, effectiveOptions, startCallback, {
         ...origin,

@@ -18,7 +18,12 @@ export interface ManualCommands {
 export interface ExtraRun {
   readonly name: string;
   readonly occurrence: string;
-  readonly commands: ManualCommands;
+  /**
+   * Someone who copies a name from the history means to finish that run. This takes one read.
+   *
+   * @throws HoldfastError `invalid-argument` if the name is one of the job's recorded occurrences.
+   */
+  rejectIfRecorded(context: RunsClientContext, signal: AbortSignal | undefined): Promise<void>;
 }
 
 const OCCURRENCE_PREFIX = extraRunOccurrence("");
@@ -64,7 +69,11 @@ export function parseExtraRun(job: string, givenName: unknown, commands: ManualC
         "name it after its purpose.",
       commands,
     );
-  return { name, occurrence: extraRunOccurrence(name), commands };
+  return {
+    name,
+    occurrence: extraRunOccurrence(name),
+    rejectIfRecorded: (context, signal) => rejectRecordedName(context, job, name, commands, signal),
+  };
 }
 
 function isMeantAsTime(name: string): boolean {
@@ -76,15 +85,11 @@ function isMeantAsTime(name: string): boolean {
   }
 }
 
-/**
- * Someone who copies a name from the history means to finish that run. This takes one read.
- *
- * @throws HoldfastError `invalid-argument` if the name is one of the job's recorded occurrences.
- */
-export async function rejectRecordedName(
+async function rejectRecordedName(
   context: RunsClientContext,
   job: string,
-  { name, commands }: ExtraRun,
+  name: string,
+  commands: ManualCommands,
   signal: AbortSignal | undefined,
 ): Promise<void> {
   const task = { job: checkJob(job), occurrence: name };
