@@ -148,7 +148,7 @@ describe.each([VERCEL, QSTASH, LAMBDA])("$name", ({ wrap, scheduled, nameField, 
     const send = wrap(work);
     for (const fields of [scheduled, named("a"), named("b")]) expect(await send(fields)).toBe("ok");
     expect(await send(named("a"), "https://app.example/other")).toBe("ok");
-    expect(work).toHaveBeenCalledTimes(3);
+    expect(work.mock.calls.slice(1).map(([run]) => run.occurrence)).toEqual(["extra run: a", "extra run: b"]);
   });
 
   it("makes one read for an extra run, and none for a scheduled delivery", async () => {

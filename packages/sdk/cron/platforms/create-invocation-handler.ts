@@ -13,7 +13,7 @@ import { parseRunOptions } from "../job/parse-run-options.ts";
 import type { CronRunOptions } from "../job/run-options.ts";
 import { type AwaitStream, createStreamWaiter } from "./await-returned-stream.ts";
 import type { ExtraRun } from "./extra-run.ts";
-import { type DescribeResend, logHowToFinish, logResend } from "./failed-run-advice.ts";
+import { type DescribeResend, logHowToFinish } from "./failed-run-advice.ts";
 import { type CronHandlerOptions, defaultsFor, pickRunOptions } from "./handler-options.ts";
 import {
   abortBeforeLimit,
@@ -124,9 +124,7 @@ export function createInvocationHandler(
     const { onMissed: _onMissed, timeZone: _timeZone, ...optionsWithoutSchedule } = callOptions;
     const { firedBy } = run;
     const deliveryEnd = new AbortController();
-    let startedRun: Run | undefined;
     const startCallback = (jobRun: Run) => {
-      startedRun = jobRun;
       deliveryStage = "running";
       return callback({ ...jobRun, firedBy }, createStreamWaiter(jobRun.signal, deliveryEnd.signal));
     };
@@ -140,9 +138,6 @@ export function createInvocationHandler(
       logDuplicate(outcome);
       logHowToFinish(outcome, describeResend);
       return outcome;
-    } catch (error) {
-      if (startedRun) logResend(startedRun, describeResend);
-      throw error;
     } finally {
       deliveryEnd.abort();
       timeLimitAbort.stop();

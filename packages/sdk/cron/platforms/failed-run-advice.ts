@@ -23,14 +23,10 @@ export function logHowToFinish(outcome: Outcome<unknown>, describeResend: Descri
   const { job, occurrence } = outcome;
   if (outcome.outcome === "gave-up")
     console.error(`holdfast: ${job} ${occurrence} has no attempts left. ${describeForce(outcome)}`);
-  if (outcome.outcome === "failed") logResend(outcome, describeResend);
-}
-
-export function logResend(task: JobTask, describeResend: DescribeResend | undefined): void {
-  if (!describeResend) return;
-  const runKind = isExtraRun(task.occurrence) ? "this extra run" : "it";
+  if (outcome.outcome !== "failed" || !describeResend) return;
+  const runKind = isExtraRun(occurrence) ? "this extra run" : "it";
   console.error(
-    `holdfast: ${task.job} ${task.occurrence} is unfinished. To finish ${runKind}, ${describeResend(task)}`,
+    `holdfast: ${job} ${occurrence} is unfinished. To finish ${runKind}, ${describeResend(outcome)}`,
   );
 }
 
