@@ -7,7 +7,7 @@ import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { loadRecipe } from "./fault-injection/load-recipe.ts";
 
 const DIGEST = { job: "digest", schedule: "0 2 * * *", timeZone: "Europe/Berlin" };
-const earlierDigest = () => ({ ...DIGEST, occurrence: new Date(Date.now() - 2 * DAY_MS) });
+const earlierDigest = () => ({ ...DIGEST, occurrence: new Date(Date.now() - 3 * DAY_MS) });
 
 const sample = await loadRecipe("cron-catch-up", {
   runs: "once",
@@ -69,7 +69,18 @@ onEveryEngine("the cron guide's catch-up sample", (f) => {
     expect(logError).not.toHaveBeenCalled();
   });
 
+  it("doesn't repeat the latest day's run after the schedule changes", async () => {
+    const { cron } = otherProcess();
+    // Whichever day is due at 02:00, it has already run at 00:00.
+    const atMidnight = { ...DIGEST, schedule: "0 0 * * *" };
+    const { occurrence } = await cron.run(atMidnight, () => {});
+    await cron.run({ ...atMidnight, occurrence: new Date(Date.parse(occurrence) - DAY_MS / 2) }, () => {});
+    await startApp();
+    expect([send.mock.calls, logError.mock.calls]).toEqual([[], []]);
+  });
+
   it("logs the error and leaves the job for a manual rerun if catching up fails", async () => {
+    await otherProcess().cron.run(earlierDigest(), () => {});
     send.mockImplementationOnce(throwing("bounced"));
     await startApp();
     await startApp();

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import * as tasks from "../../examples/next/app/cron/tasks/route.ts";
-import * as digest from "../../examples/recipes/src/cron/fallback-schedule.ts";
 import { cleanUp } from "../../examples/recipes/src/vercel-schedule/clean-up.ts";
 import { createCron } from "../../packages/sdk/cron/index.ts";
+import { vercelCron } from "../../packages/sdk/cron/platforms/index.ts";
 import { DAY_MS, HOUR_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { sleepUntil } from "../cron/schedule/virtual-time-helpers.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
@@ -68,7 +68,10 @@ onEveryEngine("the cron guides' samples", (f) => {
     expect(jobs.map(({ job }) => job).sort()).toEqual(["digest", "tenant-a/digest", "tenant-b/digest"]);
   });
 
-  describe("a fallback schedule", () => {
+  describe("a fallback schedule with oncePer", () => {
+    const options = { schedule: "0 2 * * *", oncePer: "day", missedAfterMs: 3 * HOUR_MS } as const;
+    const digest = { GET: vercelCron("digest", () => fetch(`${API_URL}/digest`), options) };
+
     it("runs the job only on days when the first trigger is dropped or fails", async () => {
       expect([await fire(digest, 0, 2), await fire(digest, 0, 4), work.length]).toEqual([200, 200, 1]);
 

@@ -13,7 +13,7 @@ const loadSample = (edits: Record<string, string> = {}) =>
     runs: "once",
     call: undefined,
     edits: {
-      "// Charge": "await charge(tenant); //",
+      "// Upload": "await upload(tenant); //",
       "// Send": "email(tenant); //",
       // Lets a test deliver an earlier occurrence.
       'timeZone: "UTC"': 'timeZone: "UTC", ...options',
@@ -26,11 +26,11 @@ const samples = {
 };
 
 onEveryEngine("the cron guide's steps", (f) => {
-  const [charge, email] = [vi.fn(), vi.fn()];
+  const [upload, email] = [vi.fn(), vi.fn()];
 
-  async function bill(tenant: string, options = {}, sample = samples["366 days"]) {
-    const { billTenant } = await sample({ modules: {}, globals: { charge, email, options } });
-    return billTenant(tenant);
+  async function send(tenant: string, options = {}, sample = samples["366 days"]) {
+    const { sendStatement } = await sample({ modules: {}, globals: { upload, email, options } });
+    return sendStatement(tenant);
   }
 
   useNewNamespace(f);
@@ -44,15 +44,15 @@ onEveryEngine("the cron guide's steps", (f) => {
 
   it("run once for each tenant if the tenants share a scheduled time", async () => {
     const tenants = ["acme", "globex", "initech"];
-    await Promise.all([...tenants, ...tenants].map((tenant) => bill(tenant)));
-    for (const step of [charge, email]) expect(step.mock.calls.flat().sort()).toEqual(tenants);
+    await Promise.all([...tenants, ...tenants].map((tenant) => send(tenant)));
+    for (const step of [upload, email]) expect(step.mock.calls.flat().sort()).toEqual(tenants);
   });
 
   it("run again for the next month's occurrence", async () => {
-    await bill("acme");
+    await send("acme");
     await sleepUntil(Date.now() + 31 * DAY_MS);
-    await bill("acme");
-    for (const step of [charge, email]) expect(step).toHaveBeenCalledTimes(2);
+    await send("acme");
+    for (const step of [upload, email]) expect(step).toHaveBeenCalledTimes(2);
   });
 
   it.each([
@@ -67,34 +67,34 @@ onEveryEngine("the cron guide's steps", (f) => {
     async ({ schedule, kept }) => {
       const options = { schedule, occurrence: new Date() };
       email.mockImplementationOnce(throwing("mail is down"));
-      await expect(bill("acme", options, samples[kept])).rejects.toThrow("mail is down");
+      await expect(send("acme", options, samples[kept])).rejects.toThrow("mail is down");
 
-      const [{ occurrence = "" } = {}] = await createCron().history("billing:acme");
-      const pattern = `${process.env.HOLDFAST_NAMESPACE}:{cron:billing:acme}*${occurrence}`;
+      const [{ occurrence = "" } = {}] = await createCron().history("statement:acme");
+      const pattern = `${process.env.HOLDFAST_NAMESPACE}:{cron:statement:acme}*${occurrence}`;
       const [record = ""] = (await f.gateway.command("KEYS", pattern)) as string[];
       const retentionMs = Number(await f.gateway.command("PTTL", record));
       expect(retentionMs).toBeGreaterThan(7 * DAY_MS - MINUTE_MS);
       // No occurrence can be resumed for more than 365 days.
       await sleepUntil(Date.now() + Math.min(retentionMs, 365 * DAY_MS) - MINUTE_MS);
 
-      expect(await bill("acme", options, samples[kept])).toMatchObject({ outcome: "ran", attempt: 2 });
-      expect(charge).toHaveBeenCalledOnce();
+      expect(await send("acme", options, samples[kept])).toMatchObject({ outcome: "ran", attempt: 2 });
+      expect(upload).toHaveBeenCalledOnce();
       expect(email).toHaveBeenCalledTimes(2);
     },
   );
 
   it("don't overlap if one takes 70 minutes in a job that allows six hours", async () => {
-    charge.mockImplementation(() => sleepUntil(Date.now() + 70 * MINUTE_MS));
+    upload.mockImplementation(() => sleepUntil(Date.now() + 70 * MINUTE_MS));
     const options = { whenRunning: "wait", lockAtMostForMs: 6 * HOUR_MS, attempts: 2 };
-    await Promise.allSettled([bill("acme", options), bill("acme", options)]);
-    for (const step of [charge, email]) expect(step).toHaveBeenCalledOnce();
+    await Promise.allSettled([send("acme", options), send("acme", options)]);
+    for (const step of [upload, email]) expect(step).toHaveBeenCalledOnce();
   });
 
   it("are skipped in a forced rerun, but repeated in a manual run with its own occurrence", async () => {
-    await bill("acme");
-    expect(await bill("acme", { force: true })).toMatchObject({ outcome: "ran" });
-    expect(charge).toHaveBeenCalledOnce();
-    await bill("acme", { occurrence: "by hand" });
-    expect(charge).toHaveBeenCalledTimes(2);
+    await send("acme");
+    expect(await send("acme", { force: true })).toMatchObject({ outcome: "ran" });
+    expect(upload).toHaveBeenCalledOnce();
+    await send("acme", { occurrence: "by hand" });
+    expect(upload).toHaveBeenCalledTimes(2);
   });
 });

@@ -186,7 +186,7 @@ export const readTasksBody = z
     details: z
       .boolean()
       .optional()
-      .describe("Whether to include the expiry time for a `once` key. Default: false."),
+      .describe("Whether to include each record's expiry time and its result's types. Default: false."),
   })
   .openapi("LookAtTasks");
 
@@ -202,7 +202,7 @@ const onceDetailsSchema = z
       ),
     keptUntil: timestampSchema.optional().describe("When the record expires. Set if details were requested."),
   })
-  .describe("Set for a `once` key if results or details were requested.");
+  .describe("Set if details were requested, or the results of a `once` key.");
 
 export const readTasksResponse = z
   .object({

@@ -55,8 +55,11 @@ export function jobCommands(store: Store, namespace: string, locks?: InspectsLoc
       return reply;
     },
     async look(request, options) {
-      const { now, found } = await reader.tasks(request.tasks, request.results, options);
-      return { now, records: found.map((task) => task?.record ?? null) };
+      const { now, found } = await reader.tasks(request.tasks, request.results, options, request.details);
+      const records = found.map(
+        (task) => task && { ...task.record, ...(request.details && { once: task.once }) },
+      );
+      return { now, records };
     },
     async history({ job, limit }, options) {
       const [foundJob] = await readJobs(reader, [job], limit, options);

@@ -1,10 +1,11 @@
-import { invalid } from "../../core/errors.ts";
+import { hasCode, invalid } from "../../core/errors.ts";
 import { HoldfastError, type RunOptions } from "../../core/index.ts";
 import { startRetryWindow } from "../../runs/attempt/retry-window.ts";
 import { runTaskCall } from "../../runs/attempt/run-task-call.ts";
 import type { Attempt, TaskPlan, TaskRunResult } from "../../runs/attempt/task-plan.ts";
 import type { RunsClientContext } from "../../runs/client-context.ts";
 import { withUnstoredResult } from "../../runs/results/unstored-result.ts";
+import { isExtraRun } from "../schedule/occurrence.ts";
 import { findMissedBetween, findMissedForIdRun } from "../status/build-missed-runs-report.ts";
 import type { Missed } from "../status/missed-runs.ts";
 import type { DeliveryOrigin } from "./delivery-origin.ts";
@@ -13,6 +14,7 @@ import { executeOccurrence } from "./execute-occurrence.ts";
 import type { JobContext } from "./lock-and-start-separately.ts";
 import { type ParsedRunOptions, parseRunOptions, replanCollidingRun } from "./parse-run-options.ts";
 import { reopenOccurrence } from "./reopen-occurrence.ts";
+import { runOncePerPeriod } from "./run-once-per-period.ts";
 import type { CronRunOptions } from "./run-options.ts";
 import { RUN_SOURCE, rejectOtherSource, type WithRunSource } from "./run-source.ts";
 import { findUnnormalizedResult } from "./unnormalized-result.ts";
@@ -37,23 +39,15 @@ export async function handleDelivery<T>(
 ): Promise<Outcome<T>> {
   if (typeof fn !== "function") throw invalid("cron.run needs a function: cron.run(options, fn).");
   const nowEpochMs = context.clock.wall();
-  let parsedRun = parseRunOptions(options, nowEpochMs, deliveryOrigin);
-  const executeParsedRun = () =>
-    runTaskCall(context, parsedRun.plan, fn, (plan, wrappedFn) =>
-      runOccurrence(context, { ...parsedRun, plan }, wrappedFn),
-    );
-  let runResult: TaskRunResult<T>;
-  try {
-    runResult = await executeParsedRun();
-  } catch (error) {
-    // A fingerprint mismatch means another trigger or expression claimed this occurrence. Errors from `fn` are returned
-    // as a `TaskRunResult`, so they don't reach here.
-    const isFingerprintMismatch =
-      parsedRun.fingerprint !== "" && error instanceof HoldfastError && error.code === "kind-mismatch";
-    if (!isFingerprintMismatch) throw error;
-    parsedRun = replanCollidingRun(options, parsedRun, nowEpochMs);
-    runResult = await executeParsedRun();
-  }
+  const originalRun = parseRunOptions(options, nowEpochMs, deliveryOrigin);
+  const [parsedRun, runResult] = await runTaskCall(context, originalRun.plan, fn, (plan, wrappedFn) => {
+    const run = { ...originalRun, plan };
+    const execute = (chosenRun: ParsedRunOptions) => runOccurrence(context, chosenRun, wrappedFn);
+    if (options.oncePer === undefined || isExtraRun(run.task.occurrence))
+      return runOwnOccurrence(options, run, nowEpochMs, execute);
+    const retryOptions = () => retryOptionsForStart(context, plan);
+    return runOncePerPeriod({ context, options, nowEpochMs, retryOptions, execute }, run);
+  });
   const { task } = parsedRun;
   if ("metadata" in runResult) rejectOtherSource(context, task, parsedRun.origin.source, runResult.metadata);
   const outcome = { ...task, ...toDeliveryOutcome(runResult, parsedRun, nowEpochMs) };
@@ -62,6 +56,23 @@ export async function handleDelivery<T>(
   if ("overdueOccurrence" in runResult && runResult.overdueOccurrence !== undefined)
     throw overdueRunError(parsedRun, runResult.overdueOccurrence);
   return runResult.state === "succeeded" && !runResult.remembered ? withUnstoredResult(outcome) : outcome;
+}
+
+async function runOwnOccurrence<T>(
+  options: CronRunOptions,
+  run: ParsedRunOptions,
+  nowEpochMs: number,
+  execute: (run: ParsedRunOptions) => Promise<TaskRunResult<T>>,
+): Promise<[ParsedRunOptions, TaskRunResult<T>]> {
+  try {
+    return [run, await execute(run)];
+  } catch (error) {
+    // A fingerprint mismatch means another trigger or expression claimed this occurrence. The job's errors are returned
+    // as a `TaskRunResult`, so they don't reach here.
+    if (run.fingerprint === "" || !hasCode(error, "kind-mismatch")) throw error;
+    const collidingRun = replanCollidingRun(options, run, nowEpochMs);
+    return [collidingRun, await execute(collidingRun)];
+  }
 }
 
 async function runOccurrence<T>(
@@ -78,7 +89,7 @@ async function runOccurrence<T>(
     retryOptionsForStart(context, parsedRun.plan),
   );
   if (storedResult) return storedResult;
-  const scheduledEpochMs = parsedRun.occurrence.scheduledAt;
+  const scheduledEpochMs = parsedRun.originalTime ?? parsedRun.occurrence.scheduledAt;
   const scheduledAt = scheduledEpochMs === undefined ? undefined : new Date(scheduledEpochMs);
   const onAttemptStarted = (attemptNumber: number, previousScheduledAt: number | null) =>
     reportMissedRuns(context, parsedRun, attemptNumber, previousScheduledAt);
@@ -117,7 +128,7 @@ function reportMissedRuns(
   attemptNumber: number,
   previousScheduledAt: number | null,
 ): void {
-  const { task, schedule, onMissed } = parsedRun;
+  const { task, dueSchedule: schedule, onMissed } = parsedRun;
   const { scheduledAt } = parsedRun.occurrence;
   if (!schedule || !onMissed) return;
   const callOnMissed = async (missedRuns: readonly Missed[]) => missedRuns.length > 0 && onMissed(missedRuns);

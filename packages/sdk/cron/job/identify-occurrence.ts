@@ -20,7 +20,10 @@ import type { CronRunOptions } from "./run-options.ts";
 
 export interface IdentifiedDelivery {
   readonly occurrence: Occurrence;
+  /** The schedule of this delivery's trigger. */
   readonly schedule: Schedule | undefined;
+  /** When the job is due, whichever trigger fired. It decides the job's status and missed runs. */
+  readonly dueSchedule: Schedule | undefined;
   readonly firedSchedule: Schedule | undefined;
   /** Time since the latest scheduled time. Set only if the call doesn't match the schedule. */
   readonly lateMs?: number;
@@ -32,7 +35,7 @@ export function identifyOccurrence(
   nowEpochMs: number,
   deliveryOrigin: DeliveryOrigin = {},
 ): IdentifiedDelivery {
-  const { skewMs, missedAfterMs = 0 } = options;
+  const { skewMs } = options;
   if (skewMs !== undefined) checkMs("skewMs", skewMs, 0, DAY_MS);
   if (options.occurrence !== undefined)
     return identifyExplicitOccurrence(
@@ -47,21 +50,27 @@ export function identifyOccurrence(
     throw invalid(
       'schedule needs a time zone to tell which run this is. Set timeZone to the zone that your scheduler uses, such as "UTC" or "Europe/Berlin".',
     );
+  const arrival = identifyByArrival(schedule, options, nowEpochMs, deliveryOrigin);
+  return { ...arrival, schedule, dueSchedule: declaredSchedule ?? schedule, firedSchedule };
+}
+
+/** Attributes a delivery that has no time of its own to a scheduled time. */
+export function identifyByArrival(
+  schedule: Schedule,
+  { skewMs, missedAfterMs = 0, force }: CronRunOptions,
+  nowEpochMs: number,
+  { mayBeLate }: DeliveryOrigin,
+): Pick<IdentifiedDelivery, "occurrence" | "lateMs"> {
   const scheduledTime = deriveScheduledTime(schedule, nowEpochMs, skewMs);
+  const occurrence = occurrenceAt(scheduledTime);
   // A forced run is manual, so it isn't expected to match the schedule.
-  if (options.force || deliveryOrigin.mayBeLate)
-    return { occurrence: occurrenceAt(scheduledTime), schedule, firedSchedule };
+  if (force || mayBeLate) return { occurrence };
   const lateMs = nowEpochMs - scheduledTime;
   const overdueByMs = lateMs - Math.max(MAX_TYPICAL_DELAY_MS, missedAfterMs);
   // When the clocks go back, some schedulers fire again at the repeated time, so the delay counts from then.
   const isOffSchedule =
     overdueByMs >= 0 && overdueByMs >= msUntilTimeRepeats(scheduledTime, schedule.timeZone);
-  return {
-    occurrence: occurrenceAt(scheduledTime),
-    schedule,
-    firedSchedule,
-    ...(isOffSchedule && { lateMs }),
-  };
+  return { occurrence, ...(isOffSchedule && { lateMs }) };
 }
 
 /** Without a time zone, a schedule is read in UTC, which may not be when it fires. */
@@ -78,6 +87,7 @@ function identifyIntervalRun({ lockAtLeastForMs }: CronRunOptions, nowEpochMs: n
   return {
     occurrence: intervalJobOccurrence(nowEpochMs),
     schedule: undefined,
+    dueSchedule: undefined,
     firedSchedule: undefined,
   };
 }
@@ -91,16 +101,24 @@ function identifyExplicitOccurrence(
     options,
     scheduledAt === undefined ? "id" : "time",
   );
-  if (scheduledAt === undefined)
-    return { occurrence: explicitOccurrence, schedule: firedSchedule ?? declaredSchedule, firedSchedule };
+  if (scheduledAt === undefined) {
+    const schedule = firedSchedule ?? declaredSchedule;
+    return {
+      occurrence: explicitOccurrence,
+      schedule,
+      dueSchedule: declaredSchedule ?? schedule,
+      firedSchedule,
+    };
+  }
   // Prefer the expression that fired, but only if it matches `scheduledAt`. A mismatch means that the scheduler used an
-  // unknown time zone, so use the declared schedule for the job's status.
+  // unknown time zone.
   const schedule =
     firedSchedule && matchScheduledTime(firedSchedule, scheduledAt) !== undefined
       ? firedSchedule
       : declaredSchedule;
   const scheduledTime = schedule && matchScheduledTime(schedule, scheduledAt);
-  return { occurrence: occurrenceAt(scheduledTime ?? scheduledAt), schedule, firedSchedule };
+  const occurrence = occurrenceAt(scheduledTime ?? scheduledAt);
+  return { occurrence, schedule, dueSchedule: declaredSchedule ?? schedule, firedSchedule };
 }
 
 function parseSchedules(options: CronRunOptions, identifiedBy: "time" | "id" | undefined) {

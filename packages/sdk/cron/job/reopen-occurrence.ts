@@ -22,7 +22,7 @@ export async function reopenOccurrence(
   options: RunOptions,
 ): Promise<boolean> {
   const { commands } = context;
-  const { task, unnormalizedTask, plan, fingerprint, schedule } = parsedRun;
+  const { task, unnormalizedTask, plan, fingerprint, dueSchedule: schedule } = parsedRun;
   if (!commands.reopen)
     throw invalid('"force" needs backend.commands.reopen. Implement that method, or pass a new occurrence.');
   // Check the fingerprint before reopening, because the stored occurrence with this ID may belong to a different

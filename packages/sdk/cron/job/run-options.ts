@@ -20,10 +20,25 @@ export interface CronRunOptions extends CommonOptions {
    * is an ID. The occurrence isn't checked against `schedule` unless you pass `force`.
    */
   readonly occurrence?: Date | string;
-  /** A cron expression in the given `dialect`. Determines the default `occurrence` and appears in the status. */
+  /** A cron expression in the given `dialect`. Determines the default `occurrence`, the status, and missed runs. */
   readonly schedule?: string;
   /**
-   * The expression that fired, as reported by the scheduler, for jobs with multiple schedules. Overrides `schedule`.
+   * Runs the job once per calendar day, week (from Monday), or month, in the schedule's time zone. Requires `schedule`,
+   * which must be the main trigger's expression, and be due at most once per period. `keepForMs` must exceed the period,
+   * and `overlap` can't be `allow`.
+   *
+   * A delivery from any trigger belongs to the latest due time at or before its own time, or its arrival if it has only
+   * an ID. If that period already has a run, even under an earlier schedule, the delivery joins it, and `force` reruns
+   * it. A delivery takes one more request, or up to four more if it's the first under a schedule.
+   *
+   * The call rejects with `refused` if the period's work may have been done another way. That's the case if the job has
+   * no earlier run and the delivery isn't for a due time or is off schedule; if the period is from before a schedule
+   * change, and a later one has run; or if the period has several unfinished runs from before you set this option.
+   */
+  readonly oncePer?: "day" | "week" | "month";
+  /**
+   * The expression that fired, as reported by the scheduler, for jobs with multiple schedules. It identifies the
+   * occurrence in place of `schedule`, which still decides the status if you pass both.
    * Two expressions that fire simultaneously are separate occurrences that share the job's lock, so by default, the
    * second waits for the first. Set by `fromCloudflare` and `fromVercel`.
    */
@@ -116,7 +131,8 @@ export interface CronRunOptions extends CommonOptions {
   readonly onMissed?: (missed: readonly Missed[]) => unknown;
   /**
    * Shown in the history. Up to 1,024 characters of JSON. Don't include secrets. Where the platform identifies a run's
-   * source, it's added as `holdfastSource` if it fits, and metadata that isn't an object moves to `value`.
+   * source, it's added as `holdfastSource` if it fits, and so is `holdfastDate` with `oncePer`. Metadata that isn't an
+   * object then moves to `value`.
    */
   readonly metadata?: Json;
 }
@@ -125,6 +141,7 @@ export const JOB_OPTIONS: readonly (keyof CronRunOptions)[] = [
   "job",
   "occurrence",
   "schedule",
+  "oncePer",
   "firedBy",
   "timeZone",
   "dialect",

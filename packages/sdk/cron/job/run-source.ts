@@ -39,18 +39,24 @@ export interface WithRunSource {
 
 const METADATA_KEY = "holdfastSource";
 
-/** Metadata that isn't a plain object moves to `value`. If the source doesn't fit, the metadata is unchanged. */
+/** Metadata that isn't a plain object moves to `value`. If the fields don't fit, the metadata is unchanged. */
+export function addToMetadata(metadata: Json, fields: Readonly<Record<string, Json>>): Json {
+  const json: Json = JSON.parse(JSON.stringify(metadata));
+  const withFields = {
+    ...(typeof json === "object" && !Array.isArray(json) ? (json as Record<string, Json>) : { value: json }),
+    ...fields,
+  };
+  return JSON.stringify(withFields).length <= MAX_METADATA_LENGTH ? withFields : metadata;
+}
+
 export function addSource(metadata: Json, source: RunSource | undefined): Json {
   if (!source) return metadata;
-  const json: Json = JSON.parse(JSON.stringify(metadata));
   const knownFields = Object.entries(source.fields).flatMap(([name, value]) =>
     value ? [[name, value] as const] : [],
   );
-  const withSource = {
-    ...(typeof json === "object" && !Array.isArray(json) ? (json as Record<string, Json>) : { value: json }),
+  return addToMetadata(metadata, {
     [METADATA_KEY]: { platform: source.platform, ...Object.fromEntries(knownFields) },
-  };
-  return JSON.stringify(withSource).length <= MAX_METADATA_LENGTH ? withSource : metadata;
+  });
 }
 
 /** Returns the source in a run's metadata, if the run came from this platform. */

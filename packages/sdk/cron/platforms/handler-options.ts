@@ -4,6 +4,7 @@ import type { Backoff } from "../../runs/attempt/task-plan.ts";
 import { checkFunction, MINUTE_MS } from "../../runs/limits-and-validation.ts";
 import type { CronOptions } from "../job/create-context.ts";
 import { type CronRunOptions, JOB_OPTIONS } from "../job/run-options.ts";
+import { missingScheduleError } from "../schedule/periods.ts";
 
 const CLIENT_OPTIONS = ["store", "env", "namespace", "host", "onEvent"] as const;
 /** Set by the platform or the wrapper. */
@@ -18,7 +19,10 @@ export type CronHandlerOptions = Omit<
 
 /** `createCron` and `cron.run` options that have different defaults in a handler. */
 interface PlatformOptions {
-  /** The job's cron expression, in the platform's syntax. Default: the expression that fired, if known. */
+  /**
+   * When the job is due, in the platform's syntax. It decides the job's status and missed runs, whichever trigger fires.
+   * Default: the expression that fired, if known.
+   */
   readonly schedule?: string;
   /**
    * The IANA time zone in which the platform fires `schedule`. Cloudflare always uses UTC, so `cloudflareCron` rejects
@@ -110,6 +114,8 @@ export function pickRunOptions(apiName: string, options: CronHandlerOptions) {
     ...userRunOptions
   } = checkedOptions;
   checkFunction("onEvent", onEvent);
+  // Otherwise, each trigger's own expression would pass for the main one.
+  if (options.oncePer !== undefined && options.schedule === undefined) throw missingScheduleError();
   // `undefined` values would overwrite the platform's defaults, so `cron.run`'s defaults would apply instead.
   const userOptions: typeof userRunOptions = Object.fromEntries(
     Object.entries(userRunOptions).filter(([, value]) => value !== undefined),

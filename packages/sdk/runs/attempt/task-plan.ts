@@ -49,6 +49,8 @@ export interface TaskPlan {
   readonly callerSignal: AbortSignal | undefined;
   /** Returns the text to record for a failed attempt. Must not throw. Default: `formatError`. */
   readonly formatFailure?: (error: unknown) => string;
+  /** Called before the first attempt calls the function. If it rejects, that attempt is withdrawn. */
+  readonly confirmStart?: (previousAt: number | null) => Promise<void>;
   /** Called when the first attempt starts. `previousAt` is the latest scheduled time that started before this one. */
   readonly onFirstAttempt?: (attempt: number, previousAt: number | null) => void;
 }

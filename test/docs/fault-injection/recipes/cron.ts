@@ -31,6 +31,8 @@ import {
 const pollingJob = { ...neverRetries, ...skipsDuplicates, ...runsUnlocked, ...shortDedupe };
 /** The sample runs in the background, but the scenarios need its result. */
 const awaitCatchUp = { edits: { "createCron()": "await createCron()", ".catch(console.error)": "" } };
+/** The mock provider takes any request for work. cron-billing-recipe.test.ts has one that can look charges up. */
+const withoutLookup = edit("attempt > 1", "false");
 const dailySchedule = edit("* * * * * *", DAILY_CRON);
 
 // biome-ignore format: a line for each recipe
@@ -44,16 +46,14 @@ export const recipes: Recipes = {
   "examples/schedulers/src/node-cron.ts": job(fireCronTick, dailySchedule, skipsDuplicates),
   "examples/schedulers/src/qstash.ts": once(callWorker),
   "cron-fire": job((app) => app.fire(), workInAsyncBlock, skipsDuplicates),
-  "cron-steps": job((app) => app.billTenant("acme"), insertWorkBefore("// Send"), edit("0 2 1 * *", DAILY_CRON), skipsDuplicates),
-  "examples/recipes/src/cron/local-date.ts": job((app) => app.sendDigest(DAILY_CRON), workInAsyncBlock, skipsDuplicates),
+  "cron-steps": job((app) => app.sendStatement("acme"), insertWorkBefore("// Send"), edit("0 2 1 * *", DAILY_CRON), skipsDuplicates),
   "examples/recipes/src/cron/fired-by.ts": job((app) => app.report(DAILY_CRON), workInAsyncBlock, skipsDuplicates),
   "cron-node-takeover": job(fireCronTick, workInAsyncBlock, edit(", { timezone: nightly.timeZone }", "")),
   "examples/aws-lambda/src/job-per-tenant.ts": job(invokeLambda, insertWorkBefore("// Send"), edit("event.tenant", '"acme"'), { queuesRuns: true }),
-  "examples/recipes/src/cron/fallback-schedule.ts": job(get),
-  "cron-catch-up": job(asScript, workInAsyncBlock, neverRetries, awaitCatchUp),
+  "cron-catch-up": job(asScript, workInAsyncBlock, neverRetries, awaitCatchUp, edit("attempts: 1", "attempts: 1, missedAfterMs: 86_400_000")),
   "examples/recipes/src/polling/cloudflare.ts": job(fireCronTrigger, pollingJob),
   "examples/cloudflare-worker/src/multiple-jobs.ts": job(fireCronTrigger, edit("0 3 * * *", DAILY_CRON)),
-  "examples/cloudflare-worker/src/resume-job.ts": job(fireCronTrigger, edit('= "0 0 1 * *"', `= "${DAILY_CRON}"`), edit('cron: "0 0 1 * *"', 'cron: "0 0 * * *"'), edit("slice(0, 7)", "slice(0, 10)"), edit('"acme", "globex"', '"acme"')),
+  "examples/cloudflare-worker/src/billing.ts": job(fireCronTrigger, edit('schedule: "0 0 1 * *", oncePer: "month"', `schedule: "${DAILY_CRON}", oncePer: "day"`), edit('"acme", "globex"', '"acme"'), withoutLookup),
   "examples/cloudflare-worker/src/rerun-job.ts": serialized(
     (app) => app.rerun(scheduledAt().toISOString(), work, process.env, { waitUntil() {} }),
     // `force` needs an occurrence that's recorded or scheduled.

@@ -52,7 +52,8 @@ export interface CloudflareJob<Env = unknown, Context = CloudflareContext, Given
 
 /**
  * Creates a `scheduled` handler for a Worker whose Cron Triggers run different jobs. Each job has its own lock and
- * history, so a fast job never waits for a slow one. Jobs that share a trigger run concurrently. The handler rejects if
+ * history, so a fast job never waits for a slow one. Jobs that share a trigger run concurrently. A trigger that isn't
+ * any job's `schedule` is a recovery trigger for every job with `oncePer`. The handler rejects if
  * any of them doesn't succeed, or if no job matches the trigger. Does no I/O until it's invoked.
  *
  * @param jobs - The jobs, keyed by name.
@@ -77,7 +78,8 @@ export function cloudflareCron<
   options?: Options<Env, Context>,
 ): ScheduledHandler<Env, Context>;
 /**
- * Creates a Worker `scheduled` handler that runs your function once per scheduled time of each Cron Trigger. It finds
+ * Creates a Worker `scheduled` handler that runs your function once per scheduled time of each Cron Trigger, or once
+ * per period with `oncePer`. It finds
  * the database in the Worker's `env` and rejects unless the occurrence succeeded. Does no I/O until it's invoked.
  *
  * You can pass an existing `scheduled` handler, because the first argument is both the run and the controller. Work
@@ -172,12 +174,14 @@ function createMultiJobHandler(jobs: JobsByName, sharedOptions: AnyOptions = {})
     );
   const handlers = jobEntries.map(([name, { run, ...jobOptions }]) => ({
     schedule: normalizeSchedule(jobOptions.schedule),
+    oncePer: { ...sharedOptions, ...jobOptions }.oncePer,
     scheduled: createJobHandler(name, run, { ...sharedOptions, ...jobOptions }),
   }));
   return async function (this: unknown, trigger, env, ctx) {
     checkScheduledArguments(trigger, ctx);
     const firedSchedule = trigger.cron && normalizeSchedule(trigger.cron);
-    const matchingHandlers = handlers.filter(({ schedule }) => schedule === firedSchedule);
+    const dueHandlers = handlers.filter(({ schedule }) => schedule === firedSchedule);
+    const matchingHandlers = dueHandlers.length > 0 ? dueHandlers : handlers.filter(({ oncePer }) => oncePer);
     if (matchingHandlers.length === 0) throw noMatchingJobError(trigger, jobs);
     const jobResults = await Promise.allSettled(
       matchingHandlers.map(({ scheduled }) => scheduled.call(this, trigger, env, ctx)),

@@ -1,22 +1,22 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { createCron } from "../../packages/sdk/cron/index.ts";
-import { DAY_MS, MINUTE_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
+import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { throwing } from "../cron/client-helpers.ts";
 import { nextMinute, sleepUntil } from "../cron/schedule/virtual-time-helpers.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { loadSample, passTime, useNewNamespace } from "./recipe-helpers.ts";
 
-const [MONTHLY, RECOVERY] = ["0 0 1 * *", "*/15 1-19 1 * *"];
-const EXAMPLE = "examples/cloudflare-worker/src/resume-job.ts";
+const [MONTHLY, RECOVERY] = ["0 0 1 * *", "0 1-23 1 * *"];
+const EXAMPLE = "examples/cloudflare-worker/src/billing.ts";
 const sample = await loadSample(EXAMPLE);
 const MOVED = "0 6 1 * *";
-const movedSample = await loadSample(EXAMPLE, { [`= "${MONTHLY}"`]: `= "${MOVED}"` });
+const movedSample = await loadSample(EXAMPLE, { [`schedule: "${MONTHLY}"`]: `schedule: "${MOVED}"` });
 
 const sleepUntilNextMonth = () =>
-  sleepUntil(nextMinute(Date.now() + DAY_MS, (time) => time.getUTCDate() === 1 && time.getUTCHours() === 0));
+  sleepUntil(nextMinute(Date.now() + DAY_MS, (time) => time.toISOString().includes("-01T00:00")));
 
-onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
+onEveryEngine("the monthly billing sample", (f) => {
   const charge = vi.fn<(tenant: string, key: string, signal: AbortSignal) => unknown>();
   const chargedTenants = () => charge.mock.calls.map(([tenant]) => tenant);
 
@@ -52,7 +52,7 @@ onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
     const decline = throwing("declined");
     charge.mockReturnValueOnce(1).mockImplementationOnce(decline).mockImplementationOnce(decline);
     await expect(fire(MONTHLY)).rejects.toThrow("declined");
-    await passTime(15 * MINUTE_MS);
+    await passTime(HOUR_MS);
     await expect(fire(RECOVERY)).rejects.toThrow("declined");
     for (let i = 0; i < 2; i++) await fire(RECOVERY);
     expect(chargedTenants()).toEqual(["acme", "globex", "globex", "globex"]);
@@ -62,7 +62,7 @@ onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
     charge.mockImplementationOnce(throwing("declined"));
     await expect(fire(MONTHLY)).rejects.toThrow("declined");
     expect(chargedTenants()).toEqual(["acme", "globex"]);
-    await passTime(15 * MINUTE_MS);
+    await passTime(HOUR_MS);
     await fire(RECOVERY);
     expect(chargedTenants()).toEqual(["acme", "globex", "acme"]);
   });
@@ -86,23 +86,26 @@ onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
   });
 
   it("reports an occurrence that never ran, without starting it", async () => {
-    await passTime(15 * MINUTE_MS);
-    await expect(fire(RECOVERY)).rejects.toThrow("No run is recorded");
+    await passTime(HOUR_MS);
+    await expect(fire(RECOVERY)).rejects.toThrow("no earlier run");
     expect(charge).not.toHaveBeenCalled();
   });
 
-  it("doesn't bill again after a manual run with its own occurrence has failed", async () => {
-    const manualRun = createCron().run({ job: "billing", occurrence: "manual" }, throwing("declined"));
+  it("doesn't bill again after an extra run has failed", async () => {
+    const manualRun = createCron().run(
+      { job: "billing", occurrence: "extra run: test" },
+      throwing("declined"),
+    );
     await expect(manualRun).rejects.toThrow("declined");
-    await passTime(15 * MINUTE_MS);
-    await expect(fire(RECOVERY)).rejects.toThrow("No run is recorded");
+    await passTime(HOUR_MS);
+    await expect(fire(RECOVERY)).rejects.toThrow("no earlier run");
     expect(charge).not.toHaveBeenCalled();
   });
 
   it("fails if the trigger in wrangler.jsonc isn't the main trigger", async () => {
-    await expect(fire("0 3 1 * *")).rejects.toThrow("No run is recorded");
-    await fire(MONTHLY);
-    expect(chargedTenants()).toEqual(["acme", "globex"]);
+    await passTime(3 * HOUR_MS);
+    await expect(fire("0 3 1 * *")).rejects.toThrow("no earlier run");
+    expect(charge).not.toHaveBeenCalled();
   });
 
   it("charges nobody again if it fires while the run is live", async () => {
@@ -124,7 +127,7 @@ onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
     charge.mockReturnValueOnce(1).mockImplementationOnce(throwing("declined"));
     await expect(fire(MONTHLY)).rejects.toThrow("declined");
     await createCron().run({ job: "billing", occurrence: "one-new-tenant" }, () => {});
-    await passTime(15 * MINUTE_MS);
+    await passTime(HOUR_MS);
     await fire(RECOVERY);
     expect(chargedTenants()).toEqual(["acme", "globex", "globex"]);
   });
@@ -149,7 +152,7 @@ onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
   it("resumes with the same key if the main trigger moves after a failed run", async () => {
     charge.mockReturnValueOnce(1).mockImplementationOnce(throwing("declined"));
     await expect(fire(MONTHLY)).rejects.toThrow("declined");
-    await passTime(15 * MINUTE_MS);
+    await passTime(7 * HOUR_MS);
     await fire(RECOVERY, movedSample);
     expect(chargedTenants()).toEqual(["acme", "globex", "globex"]);
     expect(charge.mock.calls[2]?.[1]).toBe(charge.mock.calls[1]?.[1]);
@@ -166,7 +169,7 @@ onEveryEngine("the Cloudflare cron guide's second trigger", (f) => {
   it("succeeds without retrying a declined card", async () => {
     charge.mockReturnValueOnce(402);
     await fire(MONTHLY);
-    await passTime(15 * MINUTE_MS);
+    await passTime(HOUR_MS);
     await fire(RECOVERY);
     expect(chargedTenants()).toEqual(["acme", "globex"]);
   });

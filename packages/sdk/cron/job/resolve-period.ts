@@ -1,0 +1,94 @@
+import { HoldfastError } from "../../core/errors.ts";
+import type { JobHistory } from "../../runs/commands/task-commands.ts";
+import { MINUTE_MS, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
+import { deriveScheduledTime, matchScheduledTime } from "../schedule/derive-scheduled-time.ts";
+import { occurrenceAt } from "../schedule/occurrence.ts";
+import type { Schedule } from "../schedule/parse-schedule.ts";
+import { localDate, type Period, periodOf } from "../schedule/periods.ts";
+import { identifyByArrival } from "./identify-occurrence.ts";
+import type { ParsedRunOptions } from "./parse-run-options.ts";
+import { findPeriodRuns, listPastRuns, type ResolvedPeriod } from "./period-runs.ts";
+import type { CronRunOptions } from "./run-options.ts";
+
+// Decides which occurrence a delivery with `oncePer` belongs to. An occurrence is still named by its time, so code
+// without the option, as in a rolling deployment, gets the same record and idempotency keys.
+
+/** @throws HoldfastError `refused` if the period's work may have been done under another occurrence. */
+export function resolvePeriod(
+  history: JobHistory,
+  run: ParsedRunOptions,
+  options: CronRunOptions,
+  nowEpochMs: number,
+): ResolvedPeriod {
+  const [oncePer, schedule] = [options.oncePer as Period, run.dueSchedule as Schedule];
+  const { dueAt, isRecovery } = findDueTime(run, schedule, options, nowEpochMs);
+  const pastRuns = listPastRuns(history, oncePer, schedule.timeZone);
+  // A retry of a recorded run keeps its period, even if the schedule has changed since.
+  const ownRun = pastRuns.find(({ first }) => first.occurrence === run.occurrence.id);
+  const date = ownRun?.date ?? localDate(dueAt, schedule.timeZone);
+  const period = periodOf(oncePer, date);
+  const periodRuns = findPeriodRuns(pastRuns, period);
+  const refuse = (reason: string) =>
+    new HoldfastError(
+      "refused",
+      `the job ${JSON.stringify(run.task.job)} didn't run for ${date}, because ${reason}`,
+    );
+
+  const joinedRun =
+    (run.force && periodRuns.find((each) => each === ownRun)) ||
+    periodRuns.find(({ latest }) => latest.state === "succeeded") ||
+    periodRuns.find((each) => each === ownRun || periodRuns.length === 1);
+  if (joinedRun) {
+    const { occurrence: id, scheduledAt } = joinedRun.first;
+    return {
+      occurrence: { id, scheduledAt: ownRun ? (scheduledAt ?? undefined) : dueAt },
+      date,
+      joinedRun,
+      isRecovery,
+    };
+  }
+  if (periodRuns.length > 1)
+    throw refuse(
+      `that ${oncePer} has several unfinished runs, and each has its own steps. Check what they did, and pass one to ` +
+        `cron.run as occurrence: ${periodRuns.map(({ first }) => first.occurrence).join(", ")}.`,
+    );
+
+  const occurrence = occurrenceAt(dueAt);
+  const howToStart = `If it wasn't, call cron.run with occurrence: "${occurrence.id}"`;
+  const doubt = `so that ${oncePer}'s work may have been done another way.`;
+  if (isRecovery && !run.force && pastRuns.length === 0)
+    throw refuse(`it has no earlier run and this isn't its main trigger, ${doubt} ${howToStart}.`);
+  const wasScheduled =
+    history.schedule === schedule.text &&
+    history.timeZone === schedule.timeZone &&
+    dueAt >= (history.scheduledSince ?? 0);
+  const forgottenUntil = history.runs[TASK_LIMITS.runs.max - 1]?.startedAt;
+  const mayHaveRun =
+    pastRuns.some((each) => each.period > period) ||
+    (forgottenUntil !== undefined &&
+      periodOf(oncePer, localDate(forgottenUntil, schedule.timeZone)) >= period);
+  if (mayHaveRun && !wasScheduled)
+    throw refuse(`it didn't have this schedule then, ${doubt} ${howToStart}, and without oncePer.`);
+  return { occurrence, date, joinedRun: undefined, isRecovery };
+}
+
+/** Returns the latest due time at or before the delivery's own. A delivery with an ID has only its arrival. */
+function findDueTime(
+  { occurrence: { scheduledAt }, lateMs, origin }: ParsedRunOptions,
+  schedule: Schedule,
+  options: CronRunOptions,
+  nowEpochMs: number,
+): { readonly dueAt: number; readonly isRecovery: boolean } {
+  if (scheduledAt === undefined) {
+    const arrival = identifyByArrival(schedule, options, nowEpochMs, origin);
+    return { dueAt: arrival.occurrence.scheduledAt as number, isRecovery: arrival.lateMs !== undefined };
+  }
+  // A whole minute is a trigger's own time. Any other may be from a clock that's slightly behind.
+  const dueAt = deriveScheduledTime(
+    schedule,
+    scheduledAt,
+    scheduledAt % MINUTE_MS === 0 ? 0 : options.skewMs,
+  );
+  const isDueTime = dueAt >= scheduledAt || matchScheduledTime(schedule, scheduledAt) !== undefined;
+  return { dueAt, isRecovery: !isDueTime || lateMs !== undefined };
+}

@@ -1,0 +1,226 @@
+import { describe, expect, it, vi } from "vitest";
+import { type CronRunOptions, createCron, type Run } from "../../../packages/sdk/cron/index.ts";
+import { DAY_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
+import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
+import { throwing } from "../client-helpers.ts";
+import { createBilling, goTo, MONTHLY, useCalendar } from "./billing.ts";
+
+const { oncePer: _, ...WITHOUT_ONCE_PER } = MONTHLY;
+const DAILY = { ...MONTHLY, schedule: "0 2 * * *", oncePer: "day" } as const;
+const fail = throwing("the provider is down");
+
+function setUp(broken?: string) {
+  const [cron, billing] = [createCron({ store: memoryStore() }), createBilling(broken)];
+  function deliver(time: string, options: CronRunOptions, work: (run: Run) => unknown = billing.work) {
+    goTo(time);
+    return cron.run({ throwOnFailure: false, ...options }, work);
+  }
+  return { cron, billing, deliver };
+}
+
+useCalendar();
+
+describe.each([
+  ["with oncePer", MONTHLY],
+  ["without oncePer", WITHOUT_ONCE_PER],
+  ["with a message ID and no schedule", { job: "billing", occurrence: "msg_1", keepForMs: 60 * DAY_MS }],
+])("after a month's run %s", (_, before) => {
+  it.each([
+    ["0 6 1 * *", "2031-03-01T06:00Z"],
+    ["0 2 1 1-12 *", "2031-03-01T02:00Z"],
+    ["0 0 28 * *", "2031-03-28T00:00Z"],
+    ["0 1 1 * *", "2031-03-01T09:00Z"],
+  ])("the schedule %s skips or resumes it, and starts the next month", async (schedule, time) => {
+    for (const broken of [undefined, "b"]) {
+      const { billing, deliver } = setUp(broken);
+      const { occurrence } = await deliver("2031-03-01T02:00Z", before);
+      billing.broken = undefined;
+      expect(await deliver(time, { ...MONTHLY, schedule })).toMatchObject({
+        occurrence,
+        outcome: broken ? "ran" : "skipped",
+      });
+      expect(billing.charged()).toBe("abc");
+      await deliver(time.replace("-03-", "-04-"), { ...MONTHLY, schedule });
+      expect(billing.charged()).toBe("aabbcc");
+    }
+  });
+});
+
+it("gives a resumed run its original time, and counts it for the new schedule", async () => {
+  const { cron, deliver } = setUp();
+  await deliver("2031-03-01T02:00Z", MONTHLY, fail);
+  const outcome = await deliver(
+    "2031-03-01T06:00Z",
+    { ...MONTHLY, schedule: "0 6 1 * *" },
+    (run) => run.scheduledAt,
+  );
+  expect(outcome).toMatchObject({ result: new Date("2031-03-01T02:00Z") });
+  goTo("2031-03-20T00:00Z");
+  expect((await cron.status()).jobs).toMatchObject([{ state: "succeeded", schedule: "0 6 1 * *" }]);
+});
+
+it("doesn't repeat a success whose record has expired", async () => {
+  const [{ deliver }, work] = [setUp(), vi.fn()];
+  await deliver("2031-03-01T02:00Z", { ...WITHOUT_ONCE_PER, keepForMs: DAY_MS }, work);
+  const outcome = await deliver("2031-03-28T02:00Z", { ...MONTHLY, schedule: "0 2 28 * *" }, work);
+  expect(outcome).toMatchObject({ outcome: "skipped", why: "succeeded", remembered: false });
+  expect(work).toHaveBeenCalledOnce();
+});
+
+it.each([
+  ["Sunday", "0 2 * * SUN", "2031-03-09T02:00Z", "skipped"],
+  ["the next Monday", "0 1 * * MON", "2031-03-10T01:00Z", "ran"],
+])("starts a week on Monday, if a Monday's job moves to %s", async (_, schedule, time, outcome) => {
+  const { deliver } = setUp();
+  await deliver("2031-03-03T02:00Z", { ...MONTHLY, oncePer: "week", schedule: "0 2 * * MON" });
+  expect(await deliver(time, { ...MONTHLY, oncePer: "week", schedule })).toMatchObject({ outcome });
+});
+
+describe("after a time zone change", () => {
+  const [BERLIN, UTC] = [{ schedule: "0 0 1 * *", timeZone: "Europe/Berlin" }, { schedule: "0 0 1 * *" }];
+
+  it.each([MONTHLY, WITHOUT_ONCE_PER])(
+    "keeps a run in the month of the zone that it ran in (%j)",
+    async (before) => {
+      const { billing, deliver } = setUp("b");
+      await deliver("2031-02-28T23:00Z", { ...before, ...BERLIN });
+      // Neither an extra run nor a failed retry in the new zone may move it to February.
+      await deliver("2031-02-28T23:30Z", { ...MONTHLY, ...UTC, occurrence: "extra run: test" }, () => {});
+      await deliver("2031-03-01T00:00Z", { ...MONTHLY, ...UTC });
+      billing.broken = undefined;
+      await deliver("2031-03-01T05:00Z", { ...MONTHLY, ...UTC });
+      expect(billing.charged()).toBe("abc");
+    },
+  );
+
+  it("resumes a month's run although the previous month's falls in it in the new zone", async () => {
+    const { billing, deliver } = setUp();
+    await deliver("2031-02-28T23:30Z", { ...WITHOUT_ONCE_PER, schedule: "30 23 L * *" });
+    const inBerlin = { ...MONTHLY, timeZone: "Europe/Berlin" };
+    await deliver("2031-03-01T01:00Z", inBerlin, fail);
+    expect(await deliver("2031-03-01T05:00Z", inBerlin)).toMatchObject({ outcome: "ran", attempt: 2 });
+    expect(billing.charged()).toBe("aabbcc");
+  });
+
+  it("doesn't catch up on a day before the latest run's", async () => {
+    const { billing, deliver } = setUp();
+    await deliver("2031-03-05T01:00Z", { ...DAILY, timeZone: "Europe/Berlin" });
+    await expect(
+      deliver("2031-03-05T03:00Z", { ...DAILY, timeZone: "America/New_York" }),
+    ).rejects.toMatchObject({
+      code: "refused",
+      message: expect.stringContaining('occurrence: "2031-03-04T07:00:00.000Z", and without oncePer'),
+    });
+    expect(billing.charged()).toBe("abc");
+  });
+});
+
+it("backfills an earlier day under the same schedule", async () => {
+  const { deliver } = setUp();
+  for (const day of [1, 3]) await deliver(`2031-03-0${day}T02:00Z`, DAILY);
+  const backfill = { ...DAILY, occurrence: "2031-03-02T02:00:00.000Z" };
+  expect(await deliver("2031-03-03T09:00Z", backfill)).toMatchObject({
+    outcome: "ran",
+    occurrence: backfill.occurrence,
+  });
+});
+
+it("doesn't start a period under a new schedule if its run may have left the history", async () => {
+  const { billing, deliver } = setUp();
+  await deliver("2031-03-01T02:00Z", MONTHLY);
+  for (let i = 0; i < 220; i++)
+    await deliver("2031-03-01T03:00Z", { ...MONTHLY, occurrence: `extra run: ${i}` }, () => {});
+  await expect(deliver("2031-03-01T06:00Z", { ...MONTHLY, schedule: "0 6 1 * *" })).rejects.toThrow(
+    "didn't have this schedule",
+  );
+  await deliver("2031-04-01T06:00Z", { ...MONTHLY, schedule: "0 6 1 * *" });
+  expect(billing.charged()).toBe("aabbcc");
+});
+
+it("makes the caller choose between several unfinished runs from before oncePer", async () => {
+  const { deliver } = setUp();
+  await deliver("2031-03-01T02:00Z", WITHOUT_ONCE_PER, fail);
+  const { occurrence } = await deliver(
+    "2031-03-01T04:00Z",
+    { ...WITHOUT_ONCE_PER, schedule: "0 4 1 * *" },
+    fail,
+  );
+  const moved = { ...MONTHLY, schedule: "0 6 1 * *" };
+  await expect(deliver("2031-03-01T06:00Z", moved)).rejects.toThrow(occurrence);
+  expect(await deliver("2031-03-01T07:00Z", { ...moved, occurrence })).toMatchObject({
+    outcome: "ran",
+    occurrence,
+  });
+  expect(await deliver("2031-03-01T08:00Z", moved)).toMatchObject({ why: "succeeded", occurrence });
+});
+
+it.each([
+  ["2031-03-02T01:59:58Z", "2031-03-02T02:00:00.000Z"],
+  ["2031-03-02T01:59:00Z", "2031-03-01T02:00:00.000Z"],
+  ["2031-03-02T02:00:07Z", "2031-03-02T02:00:00.000Z"],
+])("attributes a delivery for %s to %s", async (time, occurrence) => {
+  const { deliver } = setUp();
+  await deliver("2031-03-01T02:00Z", DAILY);
+  expect(await deliver("2031-03-05T12:00Z", { ...DAILY, occurrence: time })).toMatchObject({ occurrence });
+});
+
+describe("a recovery", () => {
+  it.each([
+    ["a catch-up", {}],
+    ["another time", { occurrence: "2031-03-01T09:00:00Z" }],
+    ["a late message", { occurrence: "msg_2" }],
+  ])("such as %s doesn't start a job that has only an extra run", async (_, recovery) => {
+    const { billing, deliver } = setUp();
+    await deliver("2031-03-01T08:00Z", { ...MONTHLY, occurrence: "extra run: test" }, () => {});
+    await expect(deliver("2031-03-01T09:00Z", { ...MONTHLY, ...recovery })).rejects.toMatchObject({
+      code: "refused",
+      message: expect.stringContaining('cron.run with occurrence: "2031-03-01T02:00:00.000Z"'),
+    });
+    expect(billing.charged()).toBe("");
+    await deliver("2031-03-01T10:00Z", { ...MONTHLY, occurrence: "2031-03-01T02:00:00.000Z" });
+    await deliver("2031-04-01T09:00Z", MONTHLY);
+    expect(billing.charged()).toBe("aabbcc");
+  });
+
+  it.each(["extra run: test", "by hand 2031-03-01T03:00Z", "one-new-tenant"])(
+    "resumes a run after the success of %s",
+    async (occurrence) => {
+      const { deliver } = setUp();
+      await deliver("2031-03-01T02:00Z", MONTHLY, fail);
+      await deliver("2031-03-01T03:00Z", { job: "billing", occurrence }, () => {});
+      expect(await deliver("2031-03-01T09:00Z", MONTHLY)).toMatchObject({ outcome: "ran", attempt: 2 });
+    },
+  );
+
+  it("stops after the last attempt, until force reruns the period's run", async () => {
+    const { billing, deliver } = setUp("b");
+    const { occurrence } = await deliver("2031-03-01T02:00Z", { ...MONTHLY, attempts: 1 });
+    billing.broken = undefined;
+    const moved = { ...MONTHLY, schedule: "0 6 1 * *", attempts: 1 };
+    expect(await deliver("2031-03-01T09:00Z", moved)).toMatchObject({ outcome: "gave-up" });
+    for (const time of ["2031-03-01T10:00Z", "2031-03-01T11:00Z"])
+      expect(await deliver(time, { ...moved, force: true })).toMatchObject({ outcome: "ran", occurrence });
+    expect(billing.charged()).toBe("abc");
+  });
+});
+
+it.each<[string, object, string]>([
+  ["an unknown period", { oncePer: "year" }, '"day" or "week" or "month"'],
+  ["no schedule", { schedule: undefined, firedBy: "0 2 1 * *" }, "needs the schedule option"],
+  ["a schedule that's due twice a month", { schedule: "0 2 1,15 * *" }, "at most once a month"],
+  [
+    "a schedule that's due twice in some weeks",
+    { oncePer: "week", schedule: "0 2 1,15,28 * *" },
+    "at most once a week",
+  ],
+  ["a schedule that's due twice a day", { oncePer: "day", schedule: "0 2,14 1 * *" }, "at most once a day"],
+  ["overlapping runs", { overlap: "allow" }, "needs the job's lock"],
+  ["a keepForMs within the period", { keepForMs: 31 * DAY_MS }, "longer than a month"],
+])("rejects %s", async (_, change, message) => {
+  const { deliver } = setUp();
+  await expect(deliver("2031-03-01T02:00Z", { ...MONTHLY, ...change })).rejects.toMatchObject({
+    code: "invalid-argument",
+    message: expect.stringContaining(message),
+  });
+  expect(await deliver("2031-03-01T02:00Z", MONTHLY)).toMatchObject({ outcome: "ran" });
+});
