@@ -67,6 +67,7 @@ export const recipes: Recipes = {
   "examples/recipes/src/polling/vercel.ts": job(get, pollingJob, skipFault("the work is slow", "A slow poll may meet the next one.")),
   "cron-vercel-after": job(async (app, caller) => (await get(app, caller)) && app.registered()),
   "examples/recipes/src/vercel-schedule/clean-up.ts": job((app) => app.cleanUp({ name: "cleanup", scheduledAt: scheduledAt() }), workInAsyncBlock),
+  "cron-vercel-monthly": job(get, edit('schedule: "0 0 1 * *"', `schedule: "${DAILY_CRON}"`), edit('"month"', '"day"'), edit("billTenants(run),", "work(),")),
   "cron-vercel-res-end": job(callVercelFunction, insertWorkBefore("res.end")),
   "cron-vercel-sveltejs": job(callWithEvent("GET")),
 };
