@@ -59,10 +59,15 @@ export function toFailure(error: unknown): Failure {
   if (error instanceof Failure) return error;
   if (error instanceof HoldfastError)
     return new Failure(
-      EXIT_CODE_BY_ERROR[error.code] ?? EXIT.internal,
+      isPeriodRefusal(error) ? EXIT.usage : (EXIT_CODE_BY_ERROR[error.code] ?? EXIT.internal),
       toCliMessage(error.message) + (error.code === "unavailable" ? proxyHint() : ""),
     );
   return new Failure(EXIT.internal, error instanceof Error ? (error.stack ?? error.message) : String(error));
+}
+
+/** Unlike a refusal by the database, this one from `--once-per` needs different arguments instead of a retry. */
+function isPeriodRefusal({ code, message }: HoldfastError): boolean {
+  return code === "refused" && / didn't run for \d{4}-/.test(message);
 }
 
 /** Maps names in SDK error messages to CLI flags and environment variables. */
@@ -85,6 +90,10 @@ const SDK_TO_CLI_NAMES: Readonly<Record<string, string>> = {
   dialect: "--dialect",
   "force needs": "--force needs",
   "omit force": "omit --force",
+  "oncePer, schedule": "--once-per, --schedule",
+  oncePer: "--once-per",
+  "call cron.run with occurrence": "run this command with --occurrence",
+  "to cron.run as occurrence": "as --occurrence",
   "cron.run": "holdfast run",
   "an occurrence, or a schedule": "--occurrence, or a --schedule",
 };
@@ -95,6 +104,7 @@ const DURATION_RANGE_PATTERN = / a whole number of milliseconds from (\d+) to (\
 function toCliMessage(message: string): string {
   return message
     .replace(SDK_NAME_PATTERN, (name) => SDK_TO_CLI_NAMES[name] ?? name)
+    .replace(/--occurrence: (?=")/, "--occurrence ")
     .replace(
       DURATION_RANGE_PATTERN,
       (_, min, max, hint) => ` from ${formatDuration(Number(min))} to ${formatDuration(Number(max))}${hint}`,

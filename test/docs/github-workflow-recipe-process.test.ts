@@ -114,6 +114,19 @@ onRealEngine("the GitHub Actions guide's workflow", (f) => {
     expect([before, today()]).toContain(printed);
   });
 
+  it("runs once a day with a backup trigger, a dispatch, and an earlier day as the input", async () => {
+    const start = (run: WorkflowRun) => runWorkflow(run, sample("github/backup-trigger.yml"));
+    const backup = "0 6 * * *";
+    expect(await start({ at: "2026-11-16T06:10:00Z", id: "1", schedule: backup })).toBe("64");
+    expect(await start({ at: "2026-11-17T05:00:00Z", id: "2", schedule: DAILY, fails: true })).toBe("1");
+    expect(await start({ at: "2026-11-18T06:10:00Z", id: "3", schedule: backup })).toBe(
+      "0 Reporting on 2026-11-18",
+    );
+    const at = "2026-11-18T10:00:00Z";
+    expect(await start({ at, id: "4" })).toBe("0");
+    expect(await start({ at, id: "5", input: "2026-11-17T02:00:00Z" })).toBe("0 Reporting on 2026-11-17");
+  }, 60_000);
+
   it("runs a late hourly run and the next one, and skips a rerun, if the run ID is the occurrence", async () => {
     const workflow = WORKFLOW.replace("inputs.occurrence", "inputs.occurrence || github.run_id").replace(
       "--job report",

@@ -1,5 +1,6 @@
 import type { Cron, CronRunOptions, Outcome, RunRecord } from "@holdfast/sdk/cron";
 import { usageError } from "../failures-and-exit-codes.ts";
+import { printMessage } from "../output/terminal-text.ts";
 import {
   allowsSharedOccurrence,
   isOnGitHub,
@@ -37,11 +38,18 @@ export async function resolveGitHubRerun(cron: Cron, options: CronRunOptions): P
   if (options.occurrence !== undefined || expression === undefined) return {};
   const [ownEntry] = ownEntries;
   // Neighboring runs can't identify the occurrence, because they may be fallbacks or belong to another schedule.
-  if (!ownEntry)
-    throw usageError(
-      `this rerun's occurrence is unknown, because workflow run ${runId} isn't in the history of the job ${JSON.stringify(options.job)}. ` +
-        "Start the workflow manually, and pass the scheduled time as --occurrence.",
+  if (!ownEntry) {
+    const cause = `workflow run ${runId} isn't in the history of the job ${JSON.stringify(options.job)}`;
+    const remedy = "start the workflow manually, and pass the scheduled time as --occurrence.";
+    // A recovery that finds a success leaves no entry, and one more delivery can't repeat a period's work unless it's
+    // forced.
+    if (!options.oncePer || options.force)
+      throw usageError(`this rerun's occurrence is unknown, because ${cause}. To run it, ${remedy}`);
+    printMessage(
+      `${cause}, so this rerun counts for the latest scheduled time. For an earlier one, ${remedy}`,
     );
+    return {};
+  }
   const { occurrence, why } = ownEntry;
   // A delivery that was turned away claimed nothing, so the same time may since have gone to another schedule.
   if (options.force || why === "overlap" || why === "too-soon") return { occurrence };

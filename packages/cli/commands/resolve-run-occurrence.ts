@@ -21,7 +21,7 @@ const REMOTE_SCHEDULER_VARIABLES = [
 
 type OccurrenceFlags = Pick<
   CronRunOptions,
-  "occurrence" | "schedule" | "firedBy" | "timeZone" | "dialect" | "whenRunning"
+  "occurrence" | "schedule" | "oncePer" | "firedBy" | "timeZone" | "dialect" | "whenRunning"
 > & {
   readonly verbose?: boolean;
 };
@@ -37,18 +37,21 @@ export function resolveRunTrigger(flags: OccurrenceFlags): RunTrigger {
   const useScheduleAsFiredBy = isOnGitHub() && flags.occurrence === undefined;
   const firedBy = flags.firedBy ?? (useScheduleAsFiredBy ? flags.schedule : undefined);
   const source = gitHubSource(flags);
-  // Workflows pass in `github.event.schedule`, which is empty for a manual run.
-  if (firedBy === "") return { options: { occurrence: manualOccurrenceName() }, origin: { source } };
-  const cronExpression = firedBy ?? flags.schedule;
+  // Workflows pass in `github.event.schedule`, which is empty for a manual run. With `--once-per`, that's one more
+  // delivery for the period.
+  const isManual = firedBy === "";
+  if (isManual && !flags.oncePer)
+    return { options: { occurrence: manualOccurrenceName() }, origin: { source } };
+  const cronExpression = firedBy || flags.schedule;
   const timeZone = flags.timeZone ?? defaultTimeZone(cronExpression, flags);
   const options = {
     ...(isOnGitHub() && { missedAfterMs: GITHUB_MAX_DELAY_MS }),
     ...(flags.schedule !== undefined && { schedule: flags.schedule }),
-    ...(firedBy !== undefined && { firedBy }),
+    ...(firedBy && { firedBy }),
     ...(timeZone !== undefined && { timeZone }),
     ...(cronExpression !== undefined && { onMissed: reportMissed }),
   };
-  return { options, origin: { source, mayBeLate: isGitHubSchedule() } };
+  return { options, origin: { source, mayBeLate: !isManual && isGitHubSchedule() } };
 }
 
 /**

@@ -8,6 +8,7 @@ interface MessageOptions {
   readonly verbose: boolean;
   readonly quiet: boolean;
   readonly force?: boolean | undefined;
+  readonly oncePer?: string | undefined;
   /** The value of `--time-zone`. */
   readonly timeZone?: string | undefined;
 }
@@ -42,10 +43,13 @@ export function outcomeMessages(outcome: Outcome<void>, messageOptions: MessageO
   return messages;
 }
 
-/** Whether the run might be manual: it has a terminal, or didn't start within a minute of its scheduled time. */
-function mayBeManualRun(occurrence: string, { startedMs }: MessageOptions): boolean {
+/**
+ * Whether the run might be manual: it has a terminal, or didn't start within a minute of its scheduled time. With
+ * `--once-per`, a trigger at another time is routine.
+ */
+function mayBeManualRun(occurrence: string, { startedMs, oncePer }: MessageOptions): boolean {
   const isOnTime = Math.abs(startedMs - Date.parse(occurrence)) < MINUTE_MS;
-  return !isOnTime || process.stderr.isTTY === true;
+  return (!isOnTime && !oncePer) || process.stderr.isTTY === true;
 }
 
 function describeOutcome(outcome: Outcome<void>): string {
