@@ -33,4 +33,4 @@ export async function billTenants(run: Run) {
 
 export default {
   scheduled: cloudflareCron("billing", billTenants, { schedule: "0 0 1 * *", oncePer: "month" }),
-} satisfies ExportedHandler;
+};

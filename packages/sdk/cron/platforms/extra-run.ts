@@ -26,8 +26,7 @@ export interface ExtraRun {
   rejectIfRecorded(context: RunsClientContext, signal: AbortSignal | undefined): Promise<void>;
 }
 
-const OCCURRENCE_PREFIX = extraRunOccurrence("");
-const MAX_NAME_LENGTH = TASK_LIMITS.occurrenceLength - OCCURRENCE_PREFIX.length;
+const OCCURRENCE_PREFIX = /* @__PURE__ */ extraRunOccurrence("");
 
 const rejectedRequests = new WeakSet<Error>();
 
@@ -56,10 +55,11 @@ export function logRejection(job: string, cause: string, commands: ManualCommand
 /** @throws HoldfastError `invalid-argument` if the name is malformed or is a time. */
 export function parseExtraRun(job: string, givenName: unknown, commands: ManualCommands): ExtraRun {
   const name = typeof givenName === "string" ? givenName.normalize("NFC").trim() : "";
-  if (name.length > MAX_NAME_LENGTH || !/^[^\p{Cc}\p{Cs}]+$/u.test(name))
+  const maxLength = TASK_LIMITS.occurrenceLength - OCCURRENCE_PREFIX.length;
+  if (name.length > maxLength || !/^[^\p{Cc}\p{Cs}]+$/u.test(name))
     throw logRejection(
       job,
-      `an extra run's name must be a string of 1 to ${MAX_NAME_LENGTH} UTF-16 code units without control characters.`,
+      `an extra run's name must be a string of 1 to ${maxLength} UTF-16 code units without control characters.`,
       commands,
     );
   if (isMeantAsTime(name))

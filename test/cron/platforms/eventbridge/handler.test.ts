@@ -46,6 +46,16 @@ onEveryEngine("withEventBridge", (f) => {
     expect((await createCron().status()).jobs).toMatchObject([{ job: "report", state: "succeeded" }]);
   });
 
+  it("succeeds without running if overlap is 'skip' and another occurrence is running", async () => {
+    const { work, counts } = timedWork(5000);
+    const handler = withEventBridge("report", work, { overlap: "skip" });
+    const earlierRun = handler(event(undefined, 1), contextFor(30_000));
+    await sleep(1000);
+    expect(await handler(event(), contextFor(30_000))).toBeUndefined();
+    await earlierRun;
+    expect(counts.runs).toBe(1);
+  });
+
   it("runs two different jobs that the same rule triggers", async () => {
     const { work, counts } = timedWork(0);
     for (const job of ["report", "backup"]) await invoke(withEventBridge(job, work), event());
