@@ -6,7 +6,7 @@ import { trackProcessTree } from "../../packages/cli/child/process-tree.ts";
 const HAS_PROC = process.platform === "linux";
 
 export function listDescendants(pid: number): number[] {
-  const listProcesses = trackProcessTree(pid, {});
+  const listProcesses = trackProcessTree(pid, {}, false);
   return listProcesses("all")
     .map((found) => found.pid)
     .filter((otherPid) => otherPid !== pid);

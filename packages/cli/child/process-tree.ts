@@ -30,7 +30,7 @@ export function trackProcessTree(
     const isMarkedOrOrphaned = (proc: ProcessInfo) => {
       const environment = readEnvironment(proc.pid);
       if (environment.some((entry) => entry.startsWith("HOLDFAST_FENCE=")))
-        return markers.every((marker) => environment.includes(marker));
+        return markers.length > 0 && markers.every((marker) => environment.includes(marker));
       // After `env -i work &`, the group is all that connects a process to the command.
       return ownsOurGroup && proc.group === self?.group && !hasParentInGroup(proc);
     };
