@@ -94,3 +94,26 @@ test("keepInPage throws for an invalid idleMs, an unknown option, or a missing l
   expect(() => keepInPage(lease, { idle: 60_000 } as never)).toThrow("idle");
   expect(() => keepInPage(null as never)).toThrow("needs a lease");
 });
+
+test.each(["before", "after"])(
+  "keepInPage renews a lease without a ttlMs that's handed over %s the call",
+  async (when) => {
+    const lease = await createLocks({ store: memoryStore() }).acquire("document");
+    if (when === "before") {
+      lease.handOver();
+      await pass(15_000);
+    }
+    keepInPage(lease);
+    if (when === "after") lease.handOver();
+    await pass(120_000);
+    expect(lease.signal.aborted).toBe(false);
+  },
+);
+
+test("keepInPage lifts the default renewal limit, but not one that the caller chose", async () => {
+  const locks = createLocks({ store: memoryStore() });
+  const leases = [await locks.acquire("a"), await locks.acquire("b", { renew: { maxHoldMs: 60_000 } })];
+  for (const lease of leases) keepInPage(lease);
+  await pass(25 * 3_600_000);
+  expect(leases.map(({ signal }) => signal.reason?.reason)).toEqual([undefined, "max-hold"]);
+});

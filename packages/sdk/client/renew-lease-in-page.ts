@@ -34,8 +34,14 @@ export function keepInPage(lease: Lease, options: IdleOptions = {}): void {
   if (typeof lease?.extend !== "function") throw invalid("keepInPage needs a lease returned by acquire.");
   const { keeper, leaseState: state } = getOutermostLease(lease);
   if (state.hasEnded) return;
-  const isRenewing = state.maxHold !== undefined;
-  if (!isRenewing) keeper.renewer.start(state, MAX_WAIT_MS, () => void releaseInBackground(keeper, state));
+  if (!state.maxHold) keeper.renewer.start(state, MAX_WAIT_MS, () => void releaseInBackground(keeper, state));
+  else if (state.isRenewalImplicit) {
+    // The caller has now asked for renewal, so neither a handover nor the default limit stops it.
+    state.maxHold.deadline = { ...state.maxHold.deadline, ms: MAX_WAIT_MS };
+    state.restartImplicitMaxHold();
+    state.isRenewalImplicit = false;
+    keeper.renewer.reschedule(state);
+  }
   if (idleMs === undefined) return;
   const stopIdleTimer = whenIdle(keeper.clock, idleMs, {
     save: () => onIdle?.(lease),

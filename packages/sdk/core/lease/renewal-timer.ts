@@ -61,6 +61,10 @@ export class Renewal {
     this.#timer.set();
   }
 
+  reschedule(): void {
+    this.#timer.set();
+  }
+
   stop(): void {
     this.#timer.clear();
   }
