@@ -44,8 +44,9 @@ export interface Mutexes extends AsyncDisposable {
   /**
    * Acquires the lock, runs `fn` while renewing the lease, and releases the lock when `fn` settles.
    *
-   * @throws The error from `fn`, after releasing the lock. LockLostError, with the `result` of `fn`, if the lease was
-   * lost before `fn` finished. Before `fn` runs: LockTimeoutError if the lock stays busy for `waitMs`; HoldfastError
+   * @throws The error from `fn`, after releasing the lock. LockLostError if the lease was lost before `fn` finished.
+   * It has the `result` of `fn`, unless `fn` found its signal aborted and returned nothing.
+   * Before `fn` runs: LockTimeoutError if the lock stays busy for `waitMs`; HoldfastError
    * `unavailable` if the store doesn't respond in time; the signal's reason if aborted.
    * @example
    * ```ts

@@ -1,5 +1,7 @@
+import { onAbortSeen } from "../../core/abort-signals.ts";
+
 // A function that stops for its signal often returns as if it had finished. Whether it saw the abort tells the two
-// apart. Listeners and reads of `reason` don't count, because a `fetch` that finished long ago still has both.
+// apart.
 
 const seenAborts = /* @__PURE__ */ new WeakSet<AbortSignal>();
 const signalsWithSkippedWork = /* @__PURE__ */ new WeakSet<AbortSignal>();
@@ -25,18 +27,6 @@ export function hasStoppedEarly(result: unknown, runSignal: AbortSignal): boolea
 
 /** Notes when a check of either signal finds it aborted. Both must come from `guardSignal`. */
 export function watchForEarlyStop(runSignal: AbortSignal, leaseSignal: AbortSignal): void {
-  for (const signal of [runSignal, leaseSignal]) {
-    const { get: readAborted } = Object.getOwnPropertyDescriptor(signal, "aborted") ?? {};
-    // An old Worker keeps `aborted` in a plain property, which can't be watched.
-    if (!readAborted) continue;
-    const get = (): boolean => {
-      const isAborted: boolean = readAborted();
-      if (isAborted) seenAborts.add(runSignal).add(leaseSignal);
-      return isAborted;
-    };
-    Object.defineProperty(signal, "aborted", { get });
-    signal.throwIfAborted = () => {
-      if (get()) throw signal.reason;
-    };
-  }
+  for (const signal of [runSignal, leaseSignal])
+    onAbortSeen(signal, () => seenAborts.add(runSignal).add(leaseSignal));
 }
