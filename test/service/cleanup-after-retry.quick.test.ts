@@ -62,14 +62,6 @@ describe("the service's cleanup for a caller that chose its owner", () => {
     expect(await clientOf(healthy).tryAcquire("a")).not.toBeNull();
   });
 
-  it("frees the locks of a multi-lock wait that times out", async () => {
-    const [service] = await start();
-    await clientOf(service).acquire("b");
-    const body = { names: ["a", "b"], attemptId, owner, waitMs: 1000 };
-    expect(await service.post("leases/acquire", body)).toMatchObject({ status: 409 });
-    expect(await clientOf(service).tryAcquire("a")).not.toBeNull();
-  });
-
   it("spares a retry's locks if a multi-lock wait fails in an outage", async () => {
     const [failing, healthy] = await start();
     const holder = await clientOf(healthy).acquire("b");

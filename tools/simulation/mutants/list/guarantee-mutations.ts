@@ -179,7 +179,7 @@ export const GUARANTEE_MUTATIONS: MutationsByFile = {
   "core/lua/lib/acquire.lua": {
     "repetition-gets-the-rest": {
       description: "After a lost reply, the caller gets only the rest of its lease.",
-      find: "  Holders.extend(lock, holder, waiter.ttl_ms)\n",
+      find: "  Holders.confirm(lock, holder, waiter)\n",
       replace: "",
       primitive: "semaphore",
       scene: "idle",

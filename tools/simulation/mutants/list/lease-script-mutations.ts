@@ -131,14 +131,14 @@ export const SCRIPT_MUTATIONS: MutationsByFile = {
     },
     "repeated-acquire-answers-whole-ttl": {
       description: "A repeated acquire is answered with the whole TTL, but the lease is not extended to it.",
-      find: "  Holders.extend(lock, holder, waiter.ttl_ms)\n  return granted(holder)",
+      find: "  Holders.confirm(lock, holder, waiter)\n  return granted(holder)",
       replace: "  return { 'granted', holder.fence, waiter.ttl_ms, holder.owner, Clock.now() }",
     },
     "repeated-acquire-grants-anew": {
       description: "A repeated acquire gives its holder another fencing token.",
-      find: "  Holders.extend(lock, holder, waiter.ttl_ms)\n",
+      find: "  Holders.confirm(lock, holder, waiter)\n",
       replace:
-        "  Holders.extend(lock, holder, waiter.ttl_ms)\n  Holders.raise_fence(lock, holder, Holders.next_fence(lock.record))\n",
+        "  Holders.confirm(lock, holder, waiter)\n  Holders.raise_fence(lock, holder, Holders.next_fence(lock.record))\n",
     },
     "small-ones-pass-the-queue": {
       description: "Requests that fit are granted before a first waiter that does not.",

@@ -112,6 +112,15 @@ function Holders.extend(lock, holder, ttl_ms)
   holder.expires_at = Clock.now() + ttl_ms
 end
 
+-- Gives a holder the TTL and lock-delay of a repeated request, if they're longer. A multi-lock request waits
+-- without its lock-delay (kinds/acquire-all-partial-locks.ts).
+function Holders.confirm(lock, holder, waiter)
+  Holders.extend(lock, holder, waiter.ttl_ms)
+  if holder.lock_delay_ms >= waiter.lock_delay_ms then return end
+  Holders.move_to_record(lock, holder)
+  holder.lock_delay_ms = waiter.lock_delay_ms
+end
+
 -- Raises the holder's token to at least `fence`. All later grants get a higher token.
 function Holders.raise_fence(lock, holder, fence)
   if holder.fence >= fence then return end

@@ -1,9 +1,12 @@
--- Marks tell a cancel who may have received a lease. There are two kinds:
+-- Marks tell a cancel who may have received a lease. There are three kinds:
 --
 --   +attempt               The lease is adopted: a call with the same attempt ID but another owner has
 --                          received it. The lease keeps the first call's owner, whose cancel must not end it.
 --                          An extended vote also counts as adopted, because any such call may rely on it.
 --                          So does a converted lease, which lets ../extend.lua accept its earlier tokens.
+--   +=+attempt             The lease is protected: it's part of a multi-lock lease. 0b54be75's service cancels
+--                          such a lease when another request with its ID times out. Its scripts read this
+--                          mark as adopted and spare the lease, while a withdrawal here still ends it.
 --   +=fence:expiry:nonce   The lease is that waiter's unconfirmed reservation. The mark no longer applies
 --                          once the lease's expiry has changed.
 --
@@ -13,12 +16,22 @@ local Form = require('locks.delimited')
 
 local Marks = {}
 
+local function find(record, mark)
+  return string.find(record.marks .. '+', '+' .. mark .. '+', 1, true)
+end
+
 function Marks.is_adopted(record, attempt)
-  return string.find(record.marks .. '+', '+' .. attempt .. '+', 1, true)
+  return find(record, attempt) and not find(record, '=+' .. attempt)
 end
 
 function Marks.adopt(record, attempt)
-  if not Marks.is_adopted(record, attempt) then record.marks = record.marks .. '+' .. attempt end
+  local at = find(record, '=+' .. attempt)
+  if at then record.marks = string.sub(record.marks, 1, at - 1) .. string.sub(record.marks, at + 2) end
+  if not find(record, attempt) then record.marks = record.marks .. '+' .. attempt end
+end
+
+function Marks.protect(record, attempt)
+  if not find(record, attempt) then record.marks = record.marks .. '+=+' .. attempt end
 end
 
 local function reservation_prefix(holder)
@@ -32,9 +45,11 @@ function Marks.update(record)
     is_in_record[holder.attempt] = true
     if holder.reserved_for then table.insert(marks, reservation_prefix(holder) .. holder.reserved_for) end
   end
-  for attempt in string.gmatch(record.marks, '%+([^+=]+)') do
+  for mark, attempt in string.gmatch(record.marks, '%+(=?%+?)([^+=]+)') do
     local is_in_overflow = record.overflow_weight > 0 and not record.hidden[attempt]
-    if is_in_record[attempt] or is_in_overflow then table.insert(marks, attempt) end
+    local is_held = is_in_record[attempt] or is_in_overflow
+    -- Reservations ("=") were rebuilt above.
+    if is_held and mark ~= '=' then table.insert(marks, mark .. attempt) end
   end
   record.marks = table.concat(marks, '+')
 end

@@ -60,6 +60,12 @@ export function extendLease(holder: Holder, ttlMs: number, now: number): void {
   holder.isReserved = false;
 }
 
+/** Gives a holder the TTL and lock-delay of a repeated request, if they're longer. */
+export function confirmTerms(holder: Holder, { ttlMs, lockDelayMs }: Holder["terms"], now: number): void {
+  extendLease(holder, ttlMs, now);
+  if (lockDelayMs > holder.terms.lockDelayMs) holder.terms = { ...holder.terms, lockDelayMs };
+}
+
 export function endLease(lock: Lock, holder: Holder, outcome: "released" | "broken", now: number): void {
   lock.usedAt = Math.max(lock.usedAt, Math.min(holder.expiresAt, now));
   lock.holders = lock.holders.filter((otherHolder) => otherHolder !== holder);
