@@ -14,6 +14,18 @@ const SUPABASE_FAILURE = {
   statusText: "",
 };
 
+/** What SvelteKit's `fail()` returns, with a minified name. */
+class A {
+  readonly status: number;
+  readonly data: unknown;
+  constructor(status: number, data?: unknown) {
+    this.status = status;
+    this.data = data;
+  }
+}
+class StoredReply extends A {}
+const authError = Object.assign(new Error("Error sending invite email"), { __isAuthError: true });
+
 const FAILURES = Object.entries<unknown>({
   "an Error": new Error("down"),
   "an Error from another realm": runInNewContext("new Error('down')"),
@@ -22,6 +34,11 @@ const FAILURES = Object.entries<unknown>({
   "a Lambda response": { statusCode: 400, headers: {}, body: "bad" },
   "Supabase's error": SUPABASE_FAILURE,
   "Resend's error": { data: null, error: { name: "validation_error" }, headers: null },
+  "Supabase Auth's error for a user": { data: { user: null, session: null }, error: { message: "down" } },
+  "Supabase Auth's error for a list": { data: { users: [] }, error: authError },
+  "Supabase Auth's error without data": { error: authError },
+  "SvelteKit's fail()": new A(400, { message: "Try again." }),
+  "SvelteKit's fail() without data": new A(503),
 });
 
 const SUCCESSES = Object.entries<unknown>({
@@ -32,6 +49,13 @@ const SUCCESSES = Object.entries<unknown>({
   "a partial success": { data: { id: 1 }, error: { message: "no receipt" } },
   "a stored response": { status: 500, headers: [], text: "" },
   "an object whose getter throws": Object.defineProperty({}, "statusCode", { get: () => JSON.parse("") }),
+  "a signed-out user": { data: { user: null }, error: null },
+  "a guest's order with a warning": { data: { user: null, id: 1 }, error: { message: "no receipt" } },
+  "a declined card": { success: false, data: { user: null }, error: "card_declined" },
+  "{ ok: false }": { ok: false },
+  "a plain status and data": { status: 404, data: "none" },
+  "a subclass with a status and data": new StoredReply(404, "none"),
+  "an instance with a successful status": new A(399, "moved"),
   null: null,
   false: false,
 });
@@ -65,6 +89,14 @@ inBothRequestModes("what a once() function returns", (connect, f) => {
     expect(outcomes.map(({ result }) => result)).toEqual([SUPABASE_FAILURE, SUPABASE_FAILURE]);
     expect(fn).toHaveBeenCalledOnce();
     expect(await connect().peek(key)).toEqual({ state: "failed", error: expect.any(Error) });
+  });
+
+  it("rejects waiting calls with shareFailure after SvelteKit's fail(), whose copy would look like a success", async () => {
+    const [key, fn] = [f.name(), vi.fn(delayed(() => new A(503)))];
+    const calls = [1, 2].map(() => connect()(key, fn, { shareFailure: true }).catch((error) => error));
+    const outcomes = await Promise.all(calls);
+    expect(outcomes).toContainEqual(expect.objectContaining({ result: expect.any(A) }));
+    expect(outcomes.find((outcome) => outcome instanceof Error)).toMatchObject({ status: 503 });
   });
 });
 

@@ -1,4 +1,5 @@
 import { redactSecrets } from "../runs/attempt/redact-error-secrets.ts";
+import { isSvelteKitFailure } from "../runs/results/detect-failure.ts";
 import { decodeResult, type StoredResult } from "../runs/results/serialize-result.ts";
 import type { FailedReply } from "./commands/piggyback-on-lock-requests.ts";
 
@@ -23,7 +24,8 @@ export function serializeError(error: unknown): string | null {
 }
 
 export function serializeReturnedFailure(value: unknown, { json, types }: StoredResult): string | null {
-  return json === null
+  // A copy of `fail()` would lose its class, and SvelteKit would take it for a success.
+  return json === null || isSvelteKitFailure(value)
     ? serializeError(value)
     : JSON.stringify({ response: { json, types } } satisfies FailureDetails);
 }

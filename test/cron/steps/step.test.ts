@@ -61,6 +61,7 @@ onEveryEngine("a retried job", () => {
     ["an Error", () => new Error("declined")],
     ["a failed Response", () => new Response("the provider's secret", { status: 402 })],
     ["{ data: null, error }", () => ({ data: null, error: "declined" })],
+    ["Supabase Auth's error", () => ({ data: { user: null }, error: new Error("down") })],
   ])("repeats a step that returned %s, which failed the job", async (_, fail) => {
     const cron = newCron();
     const charge = vi.fn().mockImplementationOnce(fail);

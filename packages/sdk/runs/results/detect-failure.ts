@@ -91,5 +91,35 @@ function findFailureInFields(value: Record<string, unknown>): FailedResponse | u
     return new FailedResponse(value, `statusCode ${value.statusCode}`);
   if (value.data === null && value.error && hasOnly(CLIENT_RESPONSE_FIELDS))
     return new FailedResponse(value, "{ data: null, error }", { cause: value.error });
+  if (isSupabaseAuthFailure(value) && hasOnly(["data", "error"]))
+    return new FailedResponse(value, "a Supabase Auth error", { cause: value.error });
+  if (isSvelteKitFailure(value)) return new FailedResponse(value, `SvelteKit's fail(${value.status})`);
   return undefined;
+}
+
+/** Auth's `data` is a placeholder such as `{ user: null, session: null }` or `{ users: [] }`, or is missing. */
+function isSupabaseAuthFailure({ data, error }: Record<string, unknown>): boolean {
+  if (!error) return false;
+  if (Object(error).__isAuthError === true) return true;
+  return Object(data).user === null && Object.values(Object(data)).every((field) => field === null);
+}
+
+/**
+ * Recognizes what `fail()` returns by shape, because minification changes its class name. The class has exactly these
+ * fields, no methods, and no parent. Never throws.
+ */
+export function isSvelteKitFailure(value: unknown): boolean {
+  try {
+    const { status } = Object(value);
+    if (typeof status !== "number" || status < 400) return false;
+    const prototype = Object.getPrototypeOf(value);
+    return (
+      Reflect.ownKeys(prototype).join() === "constructor" &&
+      Object.getPrototypeOf(Object.getPrototypeOf(prototype)) === null &&
+      Object.keys(Object(value)).sort().join() === "data,status"
+    );
+  } catch {
+    // It has no prototype, or a getter threw.
+    return false;
+  }
 }
