@@ -79,7 +79,11 @@ function responseFromThrownValue(thrownValue: unknown): Response | undefined {
       ? new Response(cloneAndRetain(res).body, { status, headers: res.headers })
       : getResponse.call(thrownValue);
   // SvelteKit's `error()`. Its class doesn't extend Error and has exactly these fields.
-  if (isCustomClassInstance(thrownValue) && Object.keys(thrownValue).sort().join() === "body,status")
+  if (
+    status &&
+    isCustomClassInstance(thrownValue) &&
+    Object.keys(thrownValue).sort().join() === "body,status"
+  )
     return Response.json(body, { status });
   const [, nextStatus] = NEXT_HTTP_ERROR_PATTERN.exec(digest) ?? [];
   if (nextStatus) return new Response(null, { status: Number(nextStatus) });

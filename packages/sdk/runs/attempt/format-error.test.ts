@@ -21,6 +21,13 @@ describe("formatError", () => {
     ["an error without a cause", withCode(new RangeError("too far"), "E1"), "RangeError: too far"],
     ["a thrown string", "no rows", "no rows"],
     ['an empty string as "Error"', "", "Error"],
+    ["a Buffer without its contents", Buffer.from("s3cret"), "6 bytes of binary data"],
+    [
+      "an array of messages and data",
+      ["no rows", new Uint8Array(2), [1]],
+      "no rows,2 bytes of binary data,an array",
+    ],
+    ["only the start of a long array", Array(21).fill(0), `${"0,".repeat(20)}…`],
     ["a thrown undefined", undefined, "undefined"],
     [
       "a plain object using only its message",

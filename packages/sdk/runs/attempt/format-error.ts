@@ -12,6 +12,7 @@ const MAX_SHOWN_ERRORS = 8;
 /** Stops a chain whose getters create a new error on every access. */
 const MAX_VISITED_ERRORS = 64;
 const MAX_AGGREGATED_ERRORS = 3;
+const MAX_SHOWN_ITEMS = 20;
 /** Matches a name or code, such as `TypeError`, `ERR_HTTP2_ERROR`, or `23505`. */
 const IDENTIFIER_PATTERN = /^(?:[A-Za-z_]{1,40}|ERR_\w{1,60}|-?\w{1,6})$/;
 /** Matches only a hostname or IP address. An error's host field sometimes holds a full URL with a password. */
@@ -48,8 +49,17 @@ export function formatError(error: unknown, maxLength: number = TASK_LIMITS.erro
 function describeError(error: unknown): string {
   if (isResponse(error)) return `a response with status ${error.status}`;
   const { name, message } = Object(error) as ErrorFields;
-  if (typeof message !== "string") return String(error);
+  if (typeof message !== "string") return describeValue(error);
   return `${typeof name === "string" ? name : "Error"}: ${cutMessage(message)}`;
+}
+
+/** Binary data and arrays can be huge, and `String` would copy all of their contents. */
+function describeValue(value: unknown, isItem = false): string {
+  if (ArrayBuffer.isView(value)) return `${value.byteLength} bytes of binary data`;
+  if (!Array.isArray(value)) return isItem ? cutMessage(String(value)) : String(value);
+  if (isItem) return "an array";
+  const items = value.slice(0, MAX_SHOWN_ITEMS).map((item) => describeValue(item, true));
+  return [...items, ...(value.length > MAX_SHOWN_ITEMS ? ["…"] : [])].join();
 }
 
 function addCauses(messageParts: string[], error: unknown, visitedErrors: Set<unknown>): void {

@@ -82,6 +82,8 @@ function describeSvelteKitThrow(thrownValue: {
 }): StoredRedirectOr404 | undefined {
   if (thrownValue instanceof Error) return undefined;
   const { status, location } = thrownValue;
+  // Check this first, because listing the keys of a buffer allocates a string per byte.
+  if (typeof status !== "number") return undefined;
   const fieldNames = Object.keys(thrownValue).sort().join();
   if (fieldNames === "location,status" && isRedirect(status) && typeof location === "string")
     return { form: "sveltekit", status, location };

@@ -48,6 +48,20 @@ describe.each(Object.entries(CALLERS))("%s", (_, deliver) => {
     return end;
   }
 
+  it.each(["detail", "order"])("explains that an event's %s is nested too deeply", async (field) => {
+    const work = vi.fn(async () => {});
+    async function deliverNested(depth: number): Promise<unknown> {
+      const input = { [field]: JSON.parse(`${'{"a":'.repeat(depth)}1${"}".repeat(depth)}`) };
+      return deliver({ ...TARGET, input }, work, { store: memoryStore() });
+    }
+    await expect(deliverNested(30_000)).rejects.toMatchObject({
+      code: "invalid-argument",
+      message: expect.stringContaining("nested too deeply"),
+    });
+    await deliverNested(100);
+    expect(work).toHaveBeenCalledOnce();
+  });
+
   it.each<[Partial<Target>, Partial<Target>, string]>([
     [{}, { account: "222222222222" }, "HOLDFAST_NAMESPACE"],
     [{}, { name: "backup" }, "each function its own job name"],

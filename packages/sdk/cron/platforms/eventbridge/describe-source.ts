@@ -1,3 +1,4 @@
+import { invalid } from "../../../core/errors.ts";
 import { processEnv, readVariable } from "../../../core/platform-and-env.ts";
 import type { RunSource } from "../../job/run-source.ts";
 
@@ -9,6 +10,7 @@ const PER_ATTEMPT_FIELD_PATTERN = /^(execution[-_]?id|attempt([-_]?number)?)$/i;
 /**
  * @param event - An event that identifies a run.
  * @param functionArn - Without it, the function is read from Lambda's variables, and the account from the event.
+ * @throws HoldfastError `invalid-argument` if the event is nested too deeply.
  */
 export function describeSource(event: object, functionArn = ""): RunSource {
   const { time: _time, resources, ...otherFields } = event as Record<string, unknown>;
@@ -20,7 +22,7 @@ export function describeSource(event: object, functionArn = ""): RunSource {
       account,
       region: region ?? readVariable(processEnv(), "AWS_REGION"),
       function: name ?? readVariable(processEnv(), "AWS_LAMBDA_FUNCTION_NAME"),
-      input: digest(findTargetInput(otherFields, { account: ruleAccount, region: ruleRegion })),
+      input: digestTargetInput(otherFields, { account: ruleAccount, region: ruleRegion }),
     },
     findConflict,
   };
@@ -46,6 +48,18 @@ const findConflict: RunSource["findConflict"] = ({ fields, differs, isNamespaceE
     );
   return undefined;
 };
+
+function digestTargetInput(event: Record<string, unknown>, rule: Record<string, unknown>): string {
+  try {
+    return digest(findTargetInput(event, rule));
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    throw invalid(
+      "the EventBridge event is nested too deeply to compare with other deliveries. Flatten the target's input, or " +
+        "send the nested part as a string.",
+    );
+  }
+}
 
 /** Drops the fields that can differ between two deliveries to one target. */
 function findTargetInput(event: Record<string, unknown>, rule: Record<string, unknown>): object {
