@@ -16,6 +16,7 @@ const timeoutMs = 1000;
 const NOT_KEPT = "409 answer-not-kept";
 const advance = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const throw408 = timeout(timeoutMs, () => new HTTPException(408, { message: "too slow" }));
+const throw503 = timeout(timeoutMs, () => new HTTPException(503, { message: "too slow" }));
 const returnAfterTimeout =
   (status: number): MiddlewareHandler =>
   (_, next) =>
@@ -49,10 +50,17 @@ onEveryEngine("a retry after a timeout in Hono", (fixture) => {
     ["a later timeout()", () => [guard(), timeout(timeoutMs)], NOT_KEPT],
     ["a timeout() in the same every()", () => [every(guard(), timeout(timeoutMs))], NOT_KEPT],
     ["a later timeout() that throws a 408", () => [guard(), throw408], NOT_KEPT],
+    ["a later timeout() that throws a 503", () => [guard(), throw503], "503 too slow (replayed)"],
+    ["an earlier timeout() that throws a 503", () => [throw503, guard()], NOT_KEPT],
     ["an earlier handwritten timeout", () => [returnAfterTimeout(408), guard()], NOT_KEPT],
     ["a later handwritten timeout", () => [guard(), returnAfterTimeout(503)], "503 too slow (replayed)"],
   ])("doesn't run the handler or get its late success after %s", async (_, createMiddleware, summary) => {
     expect(await retryAfterTimeout(createMiddleware())).toEqual({ summary, runs: 1 });
+  });
+
+  it.each([408, 504] as const)("gets 409 if the handler itself threw a %i", async (status) => {
+    const send = createCaller([guard()], () => Promise.reject(new HTTPException(status, { message: "no" })));
+    expect([await send(), await send()]).toEqual([`${status} no`, NOT_KEPT]);
   });
 
   it("gets 409 after timeoutMs, even if onError replaced the 504 with an empty 400", async () => {

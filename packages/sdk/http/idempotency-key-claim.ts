@@ -1,9 +1,11 @@
 import { warnOnce } from "../core/warn-once.ts";
 import type { OnceRun } from "../once/outcome-types.ts";
+import { isResponse } from "../runs/results/classify-response.ts";
 import type { IdempotentRun } from "./idempotent-handler-context.ts";
 import type { RefusalCode } from "./problem-details.ts";
 import {
   interruptedOutcome,
+  lateOutcome,
   type OutcomeToStore,
   type ShouldStoreResponse,
   shouldReleaseKey,
@@ -31,6 +33,10 @@ export interface GrantedKeyClaim extends Claim {
   isReleased?: true;
   /** What an inner wrapper, such as `lockRoute`, reported about the work that it guards. */
   innerWork?: "started" | "finished" | "refused" | "interrupted";
+  /** Whether an inner wrapper's `timeoutMs` has responded. */
+  hasInnerTimeout?: true;
+  /** What the last inner handler to settle returned, unless it threw. */
+  innerResult?: unknown;
   /** The handlers of inner wrappers, which can outlive a timeout's response. These never reject. */
   readonly innerHandlers: Promise<unknown>[];
   /** Set once the outcome has been chosen. */
@@ -67,6 +73,7 @@ export function reportInnerWork(
 ): void {
   const wasInterrupted = CODES_AFTER_START.some((code) => code === report);
   for (const activeClaim of activeKeyClaims(keyClaim)) {
+    if (report === "timeout") activeClaim.hasInnerTimeout = true;
     if (wasInterrupted) activeClaim.innerWork = "interrupted";
     // Once some work may be done, a refusal no longer comes before it.
     else if (activeClaim.innerWork !== "interrupted" && activeClaim.innerWork !== "finished")
@@ -79,8 +86,10 @@ export function waitForInnerHandler(
   keyClaim: GrantedKeyClaim | undefined,
   handlerResult: Promise<unknown>,
 ): void {
-  for (const { innerHandlers } of activeKeyClaims(keyClaim))
-    innerHandlers.push(handlerResult.catch(() => {}));
+  for (const activeClaim of activeKeyClaims(keyClaim)) {
+    const noteResult = (innerResult: unknown) => Object.assign(activeClaim, { innerResult });
+    activeClaim.innerHandlers.push(handlerResult.catch(() => {}).then(noteResult));
+  }
 }
 
 /** Call it once the response is known. A refusal after that comes from a handler that has outlived a timeout. */
@@ -100,6 +109,8 @@ export function rulesOf({ rememberFns }: GrantedKeyClaim): { readonly remember: 
 export function endKeyClaim(keyClaim: GrantedKeyClaim, outcome: OutcomeToStore): OutcomeToStore {
   keyClaim.hasEnded = true;
   if (keyClaim.isReleased) return undefined;
+  if (keyClaim.hasInnerTimeout && isResponse(keyClaim.innerResult))
+    return lateOutcome({ response: keyClaim.innerResult }, rulesOf(keyClaim));
   if (keyClaim.innerWork === "interrupted") return interruptedOutcome(rulesOf(keyClaim));
   // A success means that some code caught the refusal and went on without the inner wrapper.
   if (keyClaim.innerWork === "refused" && outcome && outcome.status >= 400) return undefined;

@@ -7,6 +7,7 @@ export { type ShouldStoreResponse, shouldReleaseKey };
 
 export interface ResponseStorageRules extends StorageOptions {
   readonly remember: ShouldStoreResponse;
+  readonly timeoutMs?: number | undefined;
 }
 
 /** What to store for a key. `undefined` frees the key. */
@@ -30,10 +31,29 @@ export function interruptedOutcome(rules: Pick<ResponseStorageRules, "remember">
 export function allowsRerun(
   response: Pick<Response, "status" | "headers">,
   { error, mayBeTimeout }: { readonly error: unknown; readonly mayBeTimeout: boolean },
-  rules: ResponseStorageRules,
+  rules: Pick<ResponseStorageRules, "remember">,
 ): boolean {
   if (response.status < 400 || (mayBeTimeout && !allowsRerunIfInterrupted(rules))) return false;
   return error && !isHttpError(error) ? allowsRerunIfInterrupted(rules) : shouldReleaseKey(response, rules);
+}
+
+/** How a handler ended after `timeoutMs`. */
+export interface LateResult {
+  readonly response: Pick<Response, "status" | "headers">;
+  readonly error?: unknown;
+}
+
+/**
+ * What to store after `timeoutMs`. A late response is never replayed, because middleware that saw the timeout may have
+ * rolled back its work. Only a handler that's known to have failed can run again.
+ */
+export function lateOutcome(
+  lateResult: LateResult | undefined,
+  rules: Pick<ResponseStorageRules, "remember">,
+): OutcomeToStore {
+  const canRerun =
+    lateResult && allowsRerun(lateResult.response, { error: lateResult.error, mayBeTimeout: true }, rules);
+  return canRerun ? undefined : INTERRUPTED_RESPONSE;
 }
 
 /** Recognizes errors from http-errors, @fastify/error, Hono, and Nest. */

@@ -5,6 +5,7 @@ import { isResponse } from "../../runs/results/classify-response.ts";
 import { idempotentRun } from "../idempotent-handler-context.ts";
 import type { ParsedRequest } from "../node/convert-incoming-request.ts";
 import { handleOnNode, type NodeHandler, type NodeOptions } from "../node/handle-idempotent-request.ts";
+import { overrideMembers } from "../node/patch-response-object.ts";
 import { checkHandler, createGuard } from "../shared-idempotency-middleware.ts";
 
 export { idempotentRun };
@@ -19,6 +20,8 @@ interface Reply {
   readonly raw: ServerResponse;
   readonly sent: boolean;
   send(payload?: unknown): unknown;
+  /** Added by `@fastify/compress`. */
+  compress?(payload: unknown): unknown;
   then(...callbacks: unknown[]): unknown;
   getHeaders(): OutgoingHttpHeaders;
 }
@@ -49,9 +52,12 @@ export function idempotent<Handler extends NodeHandler>(
   async function wrappedHandler(this: unknown, request: Request, reply: Reply): Promise<unknown> {
     const replyAwaited = withResolvers();
     const streamSent = withResolvers();
+    const payloadSent = withResolvers<{ readonly payload: unknown }>();
     let isReplyAwaited = false;
+    let hasWholeBody = false;
+    let isCompressingWholeBody = false;
     // Awaiting the reply waits for it to be sent, so a handler that does so is no longer working.
-    const { then, send } = reply;
+    const { then, send, compress } = reply;
     // biome-ignore lint/suspicious/noThenProperty: the reply is already a thenable
     reply.then = (...callbacks) => {
       isReplyAwaited = true;
@@ -61,9 +67,21 @@ export function idempotent<Handler extends NodeHandler>(
     };
     // After a disconnect, Fastify may cancel a stream without writing, and then end the response as if it were empty.
     reply.send = (body) => {
-      if (isStream(body)) streamSent.resolve();
+      hasWholeBody = isCompressingWholeBody || !isStream(body);
+      if (!hasWholeBody) streamSent.resolve();
+      else if (idempotentRun(request)) hideHttp2Reset(reply.raw);
+      payloadSent.resolve({ payload: body });
       return send.call(reply, body);
     };
+    if (compress)
+      reply.compress = (body) => {
+        isCompressingWholeBody = !isStream(body);
+        try {
+          return compress.call(reply, body);
+        } finally {
+          isCompressingWholeBody = false;
+        }
+      };
     const payload = await handleOnNode(guard, {
       args: [request, reply],
       request: request.raw,
@@ -73,6 +91,8 @@ export function idempotent<Handler extends NodeHandler>(
       hasTimedOut: () => hasTimedOut(request),
       handlerIdle: replyAwaited.promise,
       streamSent: streamSent.promise,
+      payloadSent: payloadSent.promise,
+      hasWholeBody: () => hasWholeBody,
       callHandler: () => {
         const result = handler.call(this, request, reply);
         // A non-async handler may send later. Awaiting the reply prevents Fastify from sending an empty response.
@@ -86,6 +106,18 @@ export function idempotent<Handler extends NodeHandler>(
     return payload;
   }
   return wrappedHandler as Handler;
+}
+
+/** Fastify drops a hook's stream without piping it if the client has reset its HTTP/2 stream. */
+function hideHttp2Reset(response: ServerResponse): void {
+  const { stream } = Object(response);
+  if (!stream) return;
+  const openStream = Object.create(stream, { closed: { value: false } });
+  overrideMembers(response, {
+    get stream() {
+      return stream.closed ? openStream : stream;
+    },
+  });
 }
 
 /** Fastify also streams the body of a `Response`. */

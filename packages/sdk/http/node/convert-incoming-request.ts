@@ -26,21 +26,40 @@ export interface ParsedRequest {
   readonly files?: unknown;
 }
 
-/** @param path - The path and query as the client sent them. */
 export function toRequestHead(
-  { method = "GET", headers }: IncomingMessage,
-  path: string,
+  request: IncomingMessage,
+  parsedRequest: ParsedRequest,
   response: ServerResponse,
 ): RequestHead {
+  const { method = "GET", headers } = request;
+  const path = parsedRequest.originalUrl ?? request.url ?? "/";
   const disconnectController = new AbortController();
   response.once("close", () => disconnectController.abort());
-  return {
+  const requestHead: RequestHead = {
     method,
     // The host is a placeholder, because only the path and the query are compared.
     url: `http://localhost${path.startsWith("/") ? "" : "/"}${path}`,
     headers: { get: (name) => headers[name]?.toString() ?? null },
     signal: disconnectController.signal,
   };
+  // A client that has already left may never retry, so its request still runs. But if its body was lost, the handler
+  // could only fail and use up the key.
+  if (request.destroyed && hasUnreadBody(request, requestHead, parsedRequest.body))
+    disconnectController.abort();
+  return requestHead;
+}
+
+/**
+ * `parsedBody` can be set even if nothing was parsed: Express 4 sets `{}` if no parser handles the body, and a Fastify
+ * parser may pass the request stream through.
+ */
+function isParsed(request: IncomingMessage, parsedBody: unknown): boolean {
+  return parsedBody !== request && !isEmptyBody(parsedBody);
+}
+
+function hasUnreadBody(request: IncomingMessage, requestHead: RequestHead, parsedBody: unknown): boolean {
+  const isUntouched = request.readableFlowing === null && !request.readableDidRead;
+  return declaresBody(requestHead) && isUntouched && !isParsed(request, parsedBody);
 }
 
 /** Bodies that a wrapper has put back. To an inner wrapper, they look as if middleware had read them. */
@@ -58,11 +77,8 @@ export async function describeParsedBody(
   limits: BodyLimits,
 ): Promise<RequestBody> {
   const hasBody = declaresBody(requestHead);
-  // `parsed` can be set even if nothing was parsed: Express 4 sets `{}` if no parser handles the body, and a Fastify
-  // parser may pass the request stream through.
-  const isBodyParsed = parsedBody !== request && !isEmptyBody(parsedBody);
-  const isBodyUnread =
-    hasBody && !isBodyParsed && request.readableFlowing === null && !request.readableDidRead;
+  const isBodyParsed = isParsed(request, parsedBody);
+  const isBodyUnread = hasUnreadBody(request, requestHead, parsedBody);
   const maxBytes = isBodyUnread ? limits.unread : limits.parsed;
   const contentLength = Number(requestHead.headers.get("content-length"));
   if (contentLength > maxBytes) throw bodyTooLargeProblem(maxBytes);

@@ -40,6 +40,6 @@ export function peekBody(request: IncomingMessage, maxBytes: number, signal: Abo
  * Whether the whole body has arrived. `request.complete` doesn't work here, because it reports this only for HTTP/1
  * requests, and test mocks don't set it.
  */
-function isBodyComplete(request: IncomingMessage): boolean {
+export function isBodyComplete(request: IncomingMessage): boolean {
   return Reflect.get(request, "_readableState").ended;
 }

@@ -1,6 +1,8 @@
 import type { ServerResponse } from "node:http";
+import type { Readable } from "node:stream";
 import { withResolvers } from "../../core/promise-with-resolvers.ts";
 import type { Bytes } from "../body-streams.ts";
+import { finishPipedBody } from "./finish-piped-body.ts";
 import {
   createScratchResponse,
   overrideMembers,
@@ -35,11 +37,13 @@ export interface ResponseRecording {
 /**
  * @param outputMethods - Where calls are forwarded.
  * @param maxBytes - If the body is longer, the recorded one is too, but its contents are meaningless.
+ * @param hasWholeBody - Whether the handler gave the framework a body that isn't a stream.
  */
 export function startRecording(
   response: ServerResponse,
   outputMethods: OutputMethods,
   maxBytes: number,
+  hasWholeBody?: () => boolean,
 ): ResponseRecording {
   const responseStarted = withResolvers<RecordedResponse | undefined>();
   const destroy = response.destroy.bind(response);
@@ -53,6 +57,9 @@ export function startRecording(
     },
   });
   let isStreaming = false;
+  /** A stream that a hook made from a whole body. */
+  let wholeSource: Readable | undefined;
+  let releaseSource: (() => void) | undefined;
   // An HTTP/2 response has no `closed`.
   let isClosed = Boolean(response.closed ?? Object(response).stream?.destroyed);
   /** How much of the Content-Length is left to write. */
@@ -97,6 +104,7 @@ export function startRecording(
     responseStarted.resolve(undefined);
     bodyController?.error(new Error("the response was interrupted."));
     bodyController = undefined;
+    releaseSource?.();
   }
 
   // A stream may stop early when its client leaves, and still end normally. A body passed to `end` is always whole.
@@ -104,7 +112,11 @@ export function startRecording(
     isStreaming = true;
     if (isClosed) interrupt();
   }
-  response.once("pipe", markStreaming);
+  response.once("pipe", (source: Readable) => {
+    if (isStreaming || !bodyController || !hasWholeBody?.() || !source.destroy) return markStreaming();
+    wholeSource = source;
+    releaseSource = finishPipedBody(source, response, () => isClosed);
+  });
   // This must come before any listener that ends the response.
   response.prependOnceListener("close", () => {
     isClosed = true;
@@ -129,10 +141,15 @@ export function startRecording(
       // In HTTP/2, `end` writes its chunk through this method.
       if (hasResponseEnded) return outputMethods.write(...args);
       const responseHead = headIfFirstWrite();
+      if (wholeSource && isClosed) {
+        // Node would never drain, and HTTP/2 would destroy the response.
+        recordWrite(responseHead, args);
+        return true;
+      }
       const canWriteMore = outputMethods.write(...args);
       recordWrite(responseHead, args);
       // A chunk that fills the Content-Length is whole. Older Fastify versions send every body this way.
-      if (remainingBytes !== 0) markStreaming();
+      if (remainingBytes !== 0 && !wholeSource) markStreaming();
       return canWriteMore;
     },
     end(...args: unknown[]) {
@@ -142,8 +159,9 @@ export function startRecording(
       const result = isEndAllowed ? outputMethods.end(...args) : deferEnd(args);
       recordWrite(responseHead, args);
       // A loop that found its client gone ends a 200 without having written anything.
-      if (status === 200 && remainingBytes !== 0 && (!args[0] || typeof args[0] === "function"))
-        markStreaming();
+      const isEmptyEnd =
+        status === 200 && remainingBytes !== 0 && (!args[0] || typeof args[0] === "function");
+      if (wholeSource ? !wholeSource.readableEnded : isEmptyEnd) markStreaming();
       bodyController?.close();
       bodyController = undefined;
       return result;

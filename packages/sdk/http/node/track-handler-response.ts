@@ -1,14 +1,21 @@
-import type { ServerResponse } from "node:http";
+import type { IncomingMessage, ServerResponse } from "node:http";
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { withResolvers } from "../../core/promise-with-resolvers.ts";
+import { isResponse } from "../../runs/results/classify-response.ts";
 import {
   allowsRerun,
+  allowsRerunIfInterrupted,
   interruptedOutcome,
+  type LateResult,
+  lateOutcome,
   type OutcomeToStore,
   type ResponseStorageRules,
 } from "../response-storage-rules.ts";
 import { TIMEOUT_STATUSES, waitForBufferTimeout } from "../response-timeouts.ts";
 import type { TrackedHandler } from "../run-handler-or-replay.ts";
 import { readResponse } from "../stored-response.ts";
+import { expectLateResponse, type LateResponse, lateResponseOf } from "./late-response.ts";
+import { preserveRequestBody } from "./preserve-request-body.ts";
 import { type RecordedResponse, startRecording } from "./record-response.ts";
 import { toHeaders } from "./response-status-and-headers.ts";
 import type { OutputMethods } from "./send-response.ts";
@@ -16,6 +23,7 @@ import type { OutputMethods } from "./send-response.ts";
 // Stores the response once it's complete, whether the handler or other code wrote it.
 
 export interface NodeHandlerCall {
+  readonly request: IncomingMessage;
   readonly response: ServerResponse;
   /** Calls the handler. Must call `forward` if the handler leaves the response to later code, as `next(error)` does. */
   callHandler(forward: (error: unknown, next: () => void) => void): unknown;
@@ -23,6 +31,10 @@ export interface NodeHandlerCall {
   readonly handlerIdle?: Promise<void>;
   /** Resolves if the handler gives the framework a stream to send. */
   readonly streamSent?: Promise<void>;
+  /** Resolves when the handler gives the framework anything to send, even if it's too late to be written. */
+  readonly payloadSent?: Promise<{ readonly payload: unknown }>;
+  /** Whether the framework was given a body that isn't a stream. */
+  hasWholeBody?(): boolean;
   /** Whether the framework's own timeout has fired. */
   hasTimedOut(): boolean;
 }
@@ -35,19 +47,27 @@ export interface TrackedNodeHandler extends TrackedHandler {
 }
 
 export function trackHandler(
-  { response: nodeResponse, callHandler, handlerIdle, streamSent, hasTimedOut }: NodeHandlerCall,
+  call: NodeHandlerCall,
   outputMethods: OutputMethods,
   rules: ResponseStorageRules,
   lostSignal: AbortSignal,
 ): TrackedNodeHandler {
-  const recording = startRecording(nodeResponse, outputMethods, rules.maxAnswerBytes);
+  const { response: nodeResponse, callHandler, handlerIdle, streamSent, payloadSent, hasTimedOut } = call;
+  const stopPreservingBody = preserveRequestBody(call.request);
+  const recording = startRecording(nodeResponse, outputMethods, rules.maxAnswerBytes, call.hasWholeBody);
   lostSignal.addEventListener("abort", recording.interrupt);
   void streamSent?.then(recording.markStreaming);
   let handlerError: unknown;
+  const handlerFailed = withResolvers<LateResult>();
+  // A lost lease counts as a crash.
+  lostSignal.addEventListener("abort", () => handlerFailed.resolve(lateResult(500)));
 
   function forward(error: unknown, next: () => void): void {
     handlerError ||= error;
-    if (error) recording.fail();
+    if (error) {
+      recording.fail();
+      handlerFailed.resolve(lateError(error));
+    }
     // `pipeline` throws this instead of streaming if the client has left.
     if (Object(error).code === "ERR_STREAM_UNABLE_TO_PIPE") recording.markStreaming();
     // Express closes the connection when it gets an error after a response.
@@ -63,7 +83,7 @@ export function trackHandler(
     (error: unknown) =>
       new Promise((_, reject) => forward(error || new Error("rejected"), () => reject(error))),
   );
-  const handlerEnded = Promise.race([handlerCall.catch(() => {}), handlerIdle ?? new Promise(() => {})]);
+  const handlerEnded = Promise.race([handlerCall.catch(() => {}), handlerIdle ?? never()]);
   // After this, the response comes from a callback, a router, or a timeout, and there's no way to tell which.
   let isHandlerGone = false;
   void handlerEnded
@@ -91,16 +111,62 @@ export function trackHandler(
     return undefined;
   }
 
+  // A router or a callback may respond long after the handler has returned. One that returns after the timeout is done.
+  const endedLate = handlerEnded.then(() => (lateResponseOf(nodeResponse) ? nextTurn(undefined) : never()));
+
+  /** Waits to see how the handler ends. Resolves to `undefined` if it ends without responding. */
+  async function findLateResult(lateResponse: LateResponse): Promise<LateResult | undefined> {
+    const recordedResponse = await recording.started;
+    if (recordedResponse) return lateResult(recordedResponse.status, handlerError);
+    const payloadResult = payloadSent?.then(({ payload }) =>
+      payload instanceof Error
+        ? lateError(payload)
+        : lateResult((isResponse(payload) ? payload : lateResponse).status),
+    );
+    return Promise.race([
+      lateResponse.started.then(lateResult),
+      handlerFailed.promise,
+      payloadResult ?? never(),
+      endedLate,
+    ]);
+  }
+
+  async function chooseWithoutResponse(): Promise<OutcomeToStore> {
+    const lateResponse = lateResponseOf(nodeResponse);
+    const outcome =
+      lateResponse && allowsRerunIfInterrupted(rules)
+        ? lateOutcome(await findLateResult(lateResponse), rules)
+        : interruptedOutcome(rules);
+    // Keep the key in progress for as long as the handler is known to be running.
+    await handlerEnded;
+    return outcome;
+  }
+
   const verdict = recording.started
     .then(chooseWhatToStore)
     .finally(recording.interrupt)
-    // Keep the key in progress for as long as the handler is known to be running.
-    .catch(() => handlerEnded.then(() => interruptedOutcome(rules)));
+    .finally(stopPreservingBody)
+    .catch(chooseWithoutResponse);
   return {
     result,
     verdict,
     responseDue: waitForBufferTimeout(recording.started),
     allowEnd: recording.allowEnd,
-    abandon: recording.interrupt,
+    abandon() {
+      expectLateResponse(nodeResponse);
+      recording.interrupt();
+    },
   };
+}
+
+const never = () => new Promise<never>(() => {});
+
+function lateResult(status: number, error?: unknown): LateResult {
+  return { response: { status, headers: new Headers() }, error };
+}
+
+/** The error handler can't respond after a timeout, so an HTTP error is judged by its own status. */
+function lateError(error: unknown): LateResult {
+  const { status, statusCode = status } = Object(error);
+  return lateResult(statusCode >= 400 && statusCode < 600 ? statusCode : 500, error);
 }
