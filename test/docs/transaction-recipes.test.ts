@@ -72,11 +72,38 @@ onEveryEngine("the guides' update and transaction samples", (f) => {
     ["checkout/slots.ts", "freeAll", [undefined]],
     ["transactions", "transfer", ["ada", undefined, 1]],
     ["transactions", "credit", ["ada", undefined, 1]],
+    ["transactions", "book", ["12A", undefined]],
     ["attempt-limit/may-try.ts", "mayTry", [undefined]],
     ["migrating/README", "welcome", [undefined]],
   ])("reject a missing ID (guide %s, function %s)", async (guide, name, args) => {
     await expect((await load(guide, name))(...args)).rejects.toThrow("required");
   });
+
+  it.each([
+    ["update", "addToCart", ["ID", "book"], "cart:ID"],
+    ["quota/may-export.ts", "mayExport", ["ID"], "exports:ID"],
+    ["checkout/slots.ts", "hold", ["ID", "ada"], "holder-of:ID"],
+    ["attempt-limit/may-try.ts", "mayTry", ["ID"], "tries:ID"],
+    ["transactions", "transfer", ["ada", "ID", 1], "funds:ID"],
+    ["transactions", "credit", ["ada", "ID", 1], "credited:ID"],
+    ["transactions", "book", ["ID", "ada"], "seat:ID"],
+  ])(
+    "use plain keys in production and their own in staging (guide %s, function %s)",
+    async (guide, name, args, key) => {
+      for (const [namespace, prefix] of [
+        ["", ""],
+        ["holdfast", ""],
+        ["staging", "staging:"],
+      ]) {
+        const id = f.name();
+        vi.stubEnv("HOLDFAST_NAMESPACE", namespace);
+        const call = await load(guide, name);
+        await call(...args.map((arg) => (arg === "ID" ? id : arg)));
+        const plainKey = key.replace("ID", id);
+        expect(await f.gateway.command("KEYS", `*${plainKey}`)).toEqual([prefix + plainKey]);
+      }
+    },
+  );
 
   it("allow a user two exports, and then none", async () => {
     const [mayExport, user] = [await load("quota/may-export.ts", "mayExport"), f.name()];

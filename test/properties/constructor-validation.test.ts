@@ -116,12 +116,13 @@ interface Maker {
   readonly needs: Readonly<Record<string, unknown>>;
   readonly make: (options: never) => unknown;
 }
-const ofLocks = { store, namespace, defaults, onEvent: functions, waitUntil: functions, clock };
+const ofKeys = { store, namespace, plainKeysNamespace: namespace, clock };
+const ofLocks = { ...ofKeys, defaults, onEvent: functions, waitUntil: functions };
 const working = { store: { run: async () => null } };
 const makers: Record<string, Maker> = {
   createLocks: { optionLimits: ofLocks, needs: working, make: createLocks },
   createMutexes: { optionLimits: ofLocks, needs: working, make: createMutexes },
-  createGuard: { optionLimits: { store, clock, ...limits.guard }, needs: working, make: createGuard },
+  createGuard: { optionLimits: { ...ofKeys, ...limits.guard }, needs: working, make: createGuard },
   parseRetryPolicy: { optionLimits: limits.retry, needs: {}, make: parseRetryPolicy },
   restStore: {
     optionLimits: { url, token, fetch: functions, timeoutMs: limits.timeoutMs, retry, clock },

@@ -55,7 +55,13 @@ export function openLocks(
     if (event.type === "extended") record?.renewed(event.name, event.fence);
     listener?.(event);
   };
-  return sdk.createLocks({ store, clock: client.clock, namespace: NAMESPACE, onEvent });
+  return sdk.createLocks({
+    store,
+    clock: client.clock,
+    namespace: NAMESPACE,
+    plainKeysNamespace: NAMESPACE,
+    onEvent,
+  });
 }
 
 export function holdfast(

@@ -9,6 +9,8 @@ import { createOnce } from "holdfast/once";
 const requests = createOnce();
 export const once = createOnce();
 export const locks = createLocks();
+const namespace = process.env.HOLDFAST_NAMESPACE || "holdfast";
+const prefix = namespace === "holdfast" ? "" : `${namespace}:`; // Staging gets its own keys.
 
 /** A placeholder for your authentication, which would verify the token. */
 const userIdOf = (request: express.Request) =>
@@ -35,7 +37,7 @@ export function serve(
       const { result: parcel } = await once(`parcel:${user}:${order}`, () => bookParcel(order, user), {
         keepForMs: 30 * 86_400_000,
       });
-      await locks.update(`parcel-of:${user}:${order}`, () => parcel);
+      await locks.update(`${prefix}parcel-of:${user}:${order}`, () => parcel);
       response.status(201).json({ parcel });
     },
     { once: () => requests, scope: userIdOf },

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { type RedisCluster, realRedis, startRedisCluster } from "../../../packages/dev/testing/node/index.ts";
-import { createLocks } from "../../../packages/sdk/core/index.ts";
+import { createGuard, createLocks } from "../../../packages/sdk/core/index.ts";
 import { clusterStores, testClients } from "./client-factories.ts";
 
 const clients = testClients();
@@ -37,5 +37,20 @@ describe.each(Object.entries(clusterStores(clients)))("locks.update with %s on a
       message: expect.stringContaining("{ lock:"),
     });
     expect(await locks.update(key, increment, { lock: prefix })).toBe("1");
+  });
+
+  test("works in staging, as do a transaction and a guard, if the hash tag contains the namespace", async () => {
+    const options = { store: await make(cluster), namespace: "staging" };
+    const [locks, lock] = [createLocks(options), `staging:${prefix}`];
+    const key = `{${lock}}:items`;
+    await expect(locks.update(`{${prefix}}:items`, increment, { lock: prefix })).rejects.toThrow(
+      "doesn't contain the namespace",
+    );
+    expect([await locks.update(lock, increment), await locks.update(key, increment, { lock })]).toEqual([
+      "1",
+      "1",
+    ]);
+    await locks.transaction(lock, [["GET", key]], () => [["INCR", key]]);
+    expect(await createGuard(options).get(key, { fence: 1 })).toMatchObject({ value: "2" });
   });
 });

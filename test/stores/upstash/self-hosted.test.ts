@@ -82,9 +82,10 @@ describe.each(STORES)("%s with a self-hosted REST server", (_, makeStore) => {
   });
 
   test("acquires, updates, and lists as usual if a reply is QUEUED", async () => {
-    const locks = createLocks({ store: makeStore(srh()), namespace: crypto.randomUUID() });
+    const namespace = crypto.randomUUID();
+    const locks = createLocks({ store: makeStore(srh()), namespace });
     const increment = () => locks.update(key, (count) => String(Number(count) + 1), { valueTtlMs: 60_000 });
-    const key = crypto.randomUUID();
+    const key = `${namespace}:count`;
     // Load the scripts, so that the queued commands really run.
     await increment();
     await (await locks.acquire("queued")).release();

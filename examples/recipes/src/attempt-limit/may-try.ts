@@ -1,6 +1,8 @@
 import { createLocks } from "holdfast";
 
 const locks = createLocks();
+const namespace = process.env.HOLDFAST_NAMESPACE || "holdfast";
+const prefix = namespace === "holdfast" ? "" : `${namespace}:`; // Staging gets its own keys.
 
 /**
  * Allows two attempts per minute, using `TIME` to avoid depending on callers' clocks.
@@ -10,7 +12,7 @@ const locks = createLocks();
  */
 export async function mayTry(user: string): Promise<boolean> {
   if (!user) throw new Error("A user is required.");
-  const key = `tries:${user}`;
+  const key = `${prefix}tries:${user}`;
   const reads = [["TIME"], ["HMGET", key, "count", "endsAt"]] as const;
   const { written } = await locks.transaction(key, reads, ([[now], [count, endsAt]]) => {
     if (Number(count) >= 2) return;

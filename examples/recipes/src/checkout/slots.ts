@@ -11,6 +11,8 @@ import { createLocks, HoldfastError } from "holdfast";
 // a retry of the first, and both would get the lock.
 
 const locks = createLocks();
+const namespace = process.env.HOLDFAST_NAMESPACE || "holdfast";
+const prefix = namespace === "holdfast" ? "" : `${namespace}:`; // Staging gets its own keys.
 const HOLD_MS = 10 * 60_000;
 
 /** Retries once if the key expires between the read and the write. */
@@ -25,11 +27,11 @@ function change(key: string, valueTtlMs: number, fn: (value: string | null) => s
 export async function hold(slot: string, user: string): Promise<"granted" | "already-yours" | "taken"> {
   if (!slot || !user) throw new Error("A hold needs a slot and a user.");
   // Record the slot first so that `freeAll` finds it even if this request crashes.
-  await change(`slots-of:${user}`, 2 * HOLD_MS, (slots) =>
+  await change(`${prefix}slots-of:${user}`, 2 * HOLD_MS, (slots) =>
     JSON.stringify([...new Set(JSON.parse(slots ?? "[]")).add(slot)]),
   );
   let wasFree = false;
-  const holder = await change(`holder-of:${slot}`, HOLD_MS, (current) => {
+  const holder = await change(`${prefix}holder-of:${slot}`, HOLD_MS, (current) => {
     wasFree = current === null;
     return wasFree ? user : undefined;
   });
@@ -40,11 +42,11 @@ export async function hold(slot: string, user: string): Promise<"granted" | "alr
 /** Releases the slot unless another user holds it. */
 export async function free(slot: string, user: string) {
   if (!slot || !user) throw new Error("A slot and a user are required.");
-  await change(`holder-of:${slot}`, HOLD_MS, (holder) => (holder === user ? null : undefined));
+  await change(`${prefix}holder-of:${slot}`, HOLD_MS, (holder) => (holder === user ? null : undefined));
 }
 
 export async function freeAll(user: string) {
   if (!user) throw new Error("A user is required.");
-  const slots = await locks.update(`slots-of:${user}`, () => undefined);
+  const slots = await locks.update(`${prefix}slots-of:${user}`, () => undefined);
   for (const slot of JSON.parse(slots ?? "[]")) await free(slot, user);
 }

@@ -4,7 +4,8 @@ import { createHash } from "node:crypto";
  * Returns a namespace for each branch's Vercel previews, for when each branch has its own data.
  *
  * Pass it as `namespace` to every Holdfast client and wrapper, including `createOnce` and `idempotent`. Any that you
- * miss still use `HOLDFAST_NAMESPACE`, so keep that variable set.
+ * miss still use `HOLDFAST_NAMESPACE`, so keep that variable set. Put this namespace in the keys for `update`,
+ * `transaction`, and guards too.
  */
 export function branchNamespace(): string | undefined {
   const { VERCEL_ENV, VERCEL_GIT_COMMIT_REF: branch = "" } = process.env;

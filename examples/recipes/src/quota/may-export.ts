@@ -1,6 +1,8 @@
 import { createLocks, HoldfastError } from "holdfast";
 
 const locks = createLocks();
+const namespace = process.env.HOLDFAST_NAMESPACE || "holdfast";
+const prefix = namespace === "holdfast" ? "" : `${namespace}:`; // Staging gets its own keys.
 const EXPORTS_PER_HOUR = 2;
 
 /** Allows two exports per hour, timed from the first. `initialValueTtlMs` keeps later ones from extending the window. */
@@ -11,7 +13,7 @@ export async function mayExport(user: string): Promise<boolean> {
     isAllowed = Number(used) < EXPORTS_PER_HOUR;
     return isAllowed ? String(Number(used) + 1) : undefined;
   };
-  const take = () => locks.update(`exports:${user}`, count, { initialValueTtlMs: 3_600_000 });
+  const take = () => locks.update(`${prefix}exports:${user}`, count, { initialValueTtlMs: 3_600_000 });
   try {
     await take();
   } catch (error) {

@@ -24,7 +24,7 @@ export function createTokens(platform: Platform) {
   const once = createOnce(platform);
   const locks = createLocks(platform);
 
-  // `update` doesn't add the namespace to its key. Without this, staging and production would share a refresh token.
+  // The key contains the namespace, so that staging has its own refresh token.
   const namespace = (platform.env as { HOLDFAST_NAMESPACE?: string }).HOLDFAST_NAMESPACE || "holdfast";
   const refreshKey = (user: string) => `crm:${namespace}:refresh-token:${user}`;
 

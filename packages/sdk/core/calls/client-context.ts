@@ -1,5 +1,6 @@
 import { canWorkInBackground, createBackgroundRunner, warnWithoutWaitUntil } from "../background-work.ts";
 import { type Clock, checkClock, systemClock } from "../clock.ts";
+import { checkPlainKeysNamespace } from "../commands/check-key-namespace.ts";
 import type { LeaseCommands } from "../commands/lease-commands.ts";
 import { type Connection, subscribeTo } from "../commands/lock-client-connection.ts";
 import type { LockCommands } from "../commands/lock-commands.ts";
@@ -46,6 +47,13 @@ export interface LocksOptions extends ClientOptions, StoreOption {
    * `holdfast`. Calls reject with `invalid-argument` if that default would ignore the variable.
    */
   readonly namespace?: string | undefined;
+  /**
+   * The one namespace in which `update` and `transaction` can use any Redis key. In every other namespace, they reject
+   * a key that doesn't contain that namespace between separators (`:`, `/`, a brace, or either end). A Redis client's
+   * `keyPrefix` counts as part of the key. Pass production's namespace as a constant, so that staging still rejects
+   * production's keys. Memory stores and Durable Objects accept any key. Default: `holdfast`.
+   */
+  readonly plainKeysNamespace?: string | undefined;
 }
 
 export const CLIENT_OPTIONS: readonly string[] = ["defaults", "onEvent", "waitUntil", "clock"];
@@ -56,6 +64,7 @@ export interface ClientContext<Commands extends LeaseCommands = LeaseCommands> {
   readonly commands: Commands;
   readonly subscribe: Subscribe | undefined;
   readonly defaults: ParsedDefaults;
+  readonly plainKeysNamespace: string | undefined;
   readonly closeController: CloseController;
   readonly backgroundReleases: BackgroundReleases;
   canWorkInBackground(): boolean;
@@ -115,6 +124,7 @@ export function createClientContext<Commands extends LeaseCommands>(
     clock,
     subscribe,
     defaults: parseDefaults(options.defaults, closeController.signal),
+    plainKeysNamespace: connection.plainKeysNamespace,
     closeController,
     backgroundReleases: new BackgroundReleases(clock),
     canWorkInBackground: () => canWorkInBackground(waitUntil),
@@ -135,12 +145,17 @@ export function connectToStore<Commands extends LeaseCommands>(
   createCommands: (store: Store, namespace: string, emit: Emit) => Commands,
 ): Connection<Commands> {
   const store = withNamespaceCheck(apiName, chooseStore(apiName, options), options.namespace);
-  checkKnown(options, [...STORE_OPTION_NAMES, "namespace", ...CLIENT_OPTIONS], `${apiName} option`);
+  const optionNames = [...STORE_OPTION_NAMES, "namespace", "plainKeysNamespace", ...CLIENT_OPTIONS];
+  const { plainKeysNamespace } = checkKnown(options, optionNames, `${apiName} option`);
+  checkPlainKeysNamespace(plainKeysNamespace);
   const namespace = chooseNamespace(store, options.namespace);
   return {
     maker: apiName,
     defaultClock: defaultClock(store),
-    commands: (emit) => namespace.bind((name) => createCommands(store, name, emit)),
+    plainKeysNamespace,
+    // A guard that's given a lease reads `lockNamespace` from the lease's commands.
+    commands: (emit) =>
+      namespace.bind((name) => Object.assign(createCommands(store, name, emit), { lockNamespace: name })),
     subscribe:
       store.subscribe && ((...args) => (subscribeTo(store, namespace.current()) as Subscribe)(...args)),
   };

@@ -7,6 +7,8 @@ export interface CommandBatch {
   readonly names: readonly string[];
   readonly keys: readonly string[];
   readonly args: readonly string[];
+  /** Each command as an uppercase name and its arguments. */
+  readonly commands: readonly (readonly string[])[];
 }
 
 export type BatchKind = "read" | "write";
@@ -31,9 +33,15 @@ export function parseBatch(kind: BatchKind, commands: unknown): CommandBatch {
     throw invalid(
       `a transaction's ${kind}s can have at most ${MAX_TOTAL_ARGUMENTS} arguments in total; these have ${totalArguments}.`,
     );
-  const batch = { names: [] as string[], keys: [] as string[], args: [] as string[] };
+  const batch = {
+    names: [] as string[],
+    keys: [] as string[],
+    args: [] as string[],
+    commands: [] as string[][],
+  };
   for (const [i, command] of commands.entries()) {
     const { argv, isKey } = parseCommand(kind, `${kind} ${i + 1} of the transaction`, command);
+    batch.commands.push(argv);
     batch.names.push(argv[0] as string);
     const keyOrArgMarkers = argv.map((_, index) => (isKey(index, argv) ? "k" : "a"));
     batch.args.push(

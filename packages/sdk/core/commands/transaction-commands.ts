@@ -3,6 +3,8 @@ import { buildLockKeys, cancellationKeys, writeReceiptKey } from "../lock-names-
 import { redact } from "../store/redact-secrets.ts";
 import type { Reply, RunOptions, Store } from "../store/store.ts";
 import { type AttemptTerms, type Claim, encodeQueueEntry, mutex } from "./acquire-attempt-fields.ts";
+import { checkKeyNamespace } from "./check-key-namespace.ts";
+import { checkSetIfMissing } from "./check-set-if-missing.ts";
 import { detectCrossSlot } from "./cluster-slots.ts";
 import {
   type AcquireAllReply,
@@ -53,9 +55,14 @@ export interface TransactionCommands extends RetryReporting {
   /**
    * Sends no request.
    *
-   * @throws HoldfastError `invalid-argument` if a single script can't run the commands under these locks.
+   * @throws HoldfastError `invalid-argument` if a single script can't safely run the commands under these locks.
    */
-  prepare(kind: BatchKind, commands: unknown, names: readonly string[]): CommandBatch;
+  prepare(
+    kind: BatchKind,
+    commands: unknown,
+    names: readonly string[],
+    plainKeysNamespace?: string,
+  ): CommandBatch;
   /** Like `acquire`, but also runs the reads if the lock is acquired. Otherwise, `work` is `undefined`. */
   begin(
     reads: CommandBatch,
@@ -91,9 +98,11 @@ export function transactionCommands(
 
   return {
     reportsRetries: store.reportsRetries,
-    prepare(kind, commands, names) {
+    prepare(kind, commands, names, plainKeysNamespace) {
       const batch = parseBatch(kind, commands);
+      checkSetIfMissing(batch.commands);
       for (const key of batch.keys) checkValueKey(namespace, key);
+      checkKeyNamespace(store, namespace, batch.keys, plainKeysNamespace);
       if (!store.slotOf) return batch;
       const keys = [...names.map((name) => buildLockKeys(namespace, name)[0] as string), ...batch.keys];
       if (new Set(keys.map((key) => store.slotOf?.(key))).size > 1) throw crossSlotError(names);

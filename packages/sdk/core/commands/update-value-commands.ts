@@ -1,6 +1,7 @@
 import { type HoldfastError, invalid, withLockNames } from "../errors.ts";
 import { buildLockKeys, writeReceiptKey } from "../lock-names-and-keys.ts";
 import type { Reply, Store } from "../store/store.ts";
+import { checkKeyNamespace } from "./check-key-namespace.ts";
 import { detectCrossSlot } from "./cluster-slots.ts";
 import { decodeList, decodeString, malformedReplyError } from "./decode-replies.ts";
 import {
@@ -37,6 +38,12 @@ export type WriteStatus = WriteOnceStatus | "conflict";
 
 /** Idempotent commands for `update`. */
 export interface ValueCommands extends RetryReporting {
+  /**
+   * Sends no request. Absent if the store keeps each namespace's values apart, or isn't shared between deployments.
+   *
+   * @throws HoldfastError `invalid-argument` if the key belongs to another namespace.
+   */
+  checkKey?(key: string, plainKeysNamespace: string | undefined): void;
   /** Like `acquire`, but also reads the key if the lock is acquired. Otherwise, `work` is `undefined`. */
   acquireAndRead(
     key: string,
@@ -57,6 +64,7 @@ export function valueCommands(
 ): ValueCommands {
   return {
     reportsRetries: store.reportsRetries,
+    checkKey: (key, plainKeysNamespace) => checkKeyNamespace(store, namespace, [key], plainKeysNamespace),
     async acquireAndRead(key, ...acquireArgs) {
       const [{ name }] = acquireArgs;
       const [lockRecordKey = ""] = buildLockKeys(namespace, name);
@@ -93,7 +101,9 @@ export function valueCommands(
 /** @throws HoldfastError `invalid-argument` for keys reserved for locks and jobs. */
 export function checkValueKey(namespace: string, key: string): void {
   if (key.startsWith(`${namespace}:{`))
-    throw invalid(`keys that start with "${namespace}:{" belong to Holdfast; choose another key.`);
+    throw invalid(
+      `keys that start with "${namespace}:{" belong to Holdfast; choose another key, such as "{${namespace}:cart}:items".`,
+    );
 }
 
 function decodeValueRead(reply: Reply): ValueRead {

@@ -1,11 +1,17 @@
 import { DAY_MS } from "../argument-limits.ts";
 import { type Clock, checkClock, systemClock } from "../clock.ts";
+import { checkKeyNamespace, checkPlainKeysNamespace } from "../commands/check-key-namespace.ts";
 import { type GuardAction, type GuardReply, guardCommand } from "../commands/fenced-write-guard-command.ts";
+import { isCommandStore } from "../commands/store-without-lua.ts";
 import { invalid } from "../errors.ts";
+import { findHolderCommands } from "../lease/find-holder-commands.ts";
 import type { Lease } from "../lease/lease.ts";
 import { checkNamespace } from "../lock-names-and-keys.ts";
+import { processEnv } from "../platform-and-env.ts";
 import { randomToken } from "../random-token.ts";
 import { chooseStore, STORE_OPTION_NAMES, type StoreOption } from "../store/choose-store.ts";
+import { readNamespace } from "../store/env-vars.ts";
+import type { Store } from "../store/store.ts";
 import { checkKeepsValues } from "../store/wrong-redis-client-error.ts";
 import { checkKnown, checkMs, checkSignal, checkWhole } from "../validate-arguments.ts";
 
@@ -17,10 +23,17 @@ export interface GuardOptions extends StoreOption {
    */
   readonly keepMs?: number;
   /**
-   * On a Durable Object, the namespace whose values the guard shares with `update`. Calls reject without it, unless
-   * you pass them a lease from the default namespace, `holdfast`. Other stores share values across namespaces.
+   * The namespace of the locks whose tokens you pass. On Redis, it decides which keys the guard accepts, and defaults
+   * to the namespace of the lease that you pass to a call, otherwise `HOLDFAST_NAMESPACE`, otherwise `holdfast`. On a
+   * Durable Object, it selects the values that the guard shares with `update`, and calls reject without it, unless you
+   * pass them a lease from `holdfast`.
    */
   readonly namespace?: string | undefined;
+  /**
+   * The one namespace in which the guard can use any Redis key, as in `LocksOptions`. In every other namespace, a key
+   * must contain that namespace. Default: `holdfast`.
+   */
+  readonly plainKeysNamespace?: string | undefined;
   /** Overrides the platform's random number source in tests. */
   readonly clock?: Clock;
 }
@@ -76,8 +89,8 @@ export interface Guard {
    * Sets the key to a string like SET, unless it has been read, written, or deleted with a higher fencing token. The
    * check and write are atomic.
    *
-   * @param key - The exact Redis key, 1 to 512 UTF-16 code units. No namespace is added. A second key stores its
-   * fencing token.
+   * @param key - The exact Redis key, 1 to 512 UTF-16 code units. Outside `plainKeysNamespace`, it must contain the
+   * namespace. A second key stores its fencing token.
    * @throws HoldfastError `unavailable` if the store doesn't respond (the write may have been applied, and retrying is
    * safe), or `kind-mismatch` if the key doesn't hold a string.
    * @example
@@ -112,11 +125,17 @@ export function createGuard(options: GuardOptions = {}): Guard {
   const {
     keepMs = 7 * DAY_MS,
     namespace,
+    plainKeysNamespace,
     clock = systemClock,
-  } = checkKnown(options, [...STORE_OPTION_NAMES, "keepMs", "namespace", "clock"], "createGuard option");
+  } = checkKnown(
+    options,
+    [...STORE_OPTION_NAMES, "keepMs", "namespace", "plainKeysNamespace", "clock"],
+    "createGuard option",
+  );
   checkKeepsValues("createGuard", store);
   checkMs("keepMs", keepMs, 60_000, 30 * DAY_MS);
   if (namespace !== undefined) checkNamespace(namespace);
+  checkPlainKeysNamespace(plainKeysNamespace);
   checkClock(clock);
   const runGuardCommand = guardCommand(store, namespace);
   let writerId = "";
@@ -131,6 +150,8 @@ export function createGuard(options: GuardOptions = {}): Guard {
     checkWhole("fence", fence, 1, Number.MAX_SAFE_INTEGER);
     checkSignal(signal);
     const fenceKey = buildFenceKey(key);
+    if (!isCommandStore(store))
+      checkKeyNamespace(store, namespace ?? inferNamespace(store, options), [key], plainKeysNamespace);
     writerId ||= randomToken(clock);
     return runGuardCommand(
       { key, fenceKey, keepMs, fence, writer: writerId, number: ++requestCount, action },
@@ -169,6 +190,15 @@ export function createGuard(options: GuardOptions = {}): Guard {
       return sendGuardedWrite(key, options, { type: "delete" });
     },
   };
+}
+
+/**
+ * On Redis, a guard's namespace only decides which keys it accepts. So unlike a client, it can follow the environment
+ * variable even if its store is set in code.
+ */
+function inferNamespace(store: Store, holder: object): string {
+  const commands = findHolderCommands(holder) as { lockNamespace?: string } | undefined;
+  return commands?.lockNamespace ?? store.defaultNamespace?.() ?? readNamespace(processEnv());
 }
 
 /** Accepts any kind of lease as the options, including a nested lease, whose members would look like unknown options. */

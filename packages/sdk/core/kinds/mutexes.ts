@@ -60,7 +60,8 @@ export interface Mutexes extends AsyncDisposable {
    * The write is applied only if the lease is still held and the key still has the value passed to `fn`, so `fn`
    * doesn't need a fencing token.
    *
-   * @param key - The exact Redis key, 1 to 512 UTF-16 code units. No namespace is added.
+   * @param key - The exact Redis key, 1 to 512 UTF-16 code units. Outside `plainKeysNamespace`, it must contain the
+   * namespace.
    * @throws HoldfastError `unknown-outcome` if the key may have been written. Any other error means it wasn't: errors
    * from `acquire` or `fn`, LockLostError, `conflict` if the key expired or another writer changed it, `kind-mismatch`
    * for another data type or invalid UTF-8, and `invalid-argument` if the store doesn't support values.

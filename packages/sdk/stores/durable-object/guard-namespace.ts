@@ -1,8 +1,7 @@
 import type { GuardStore } from "../../core/commands/fenced-write-guard-command.ts";
 import type { CommandStore } from "../../core/commands/store-without-lua.ts";
 import { invalid } from "../../core/errors.ts";
-import type { Lease } from "../../core/lease/lease.ts";
-import { findOutermostLease } from "../../core/lease/reentrant-lease.ts";
+import { findHolderCommands } from "../../core/lease/find-holder-commands.ts";
 import { DEFAULT_NAMESPACE } from "../../core/store/env-vars.ts";
 import { lockCommands } from "../memory/client/lock-commands.ts";
 import { createSender } from "../memory/client/send-command.ts";
@@ -27,8 +26,6 @@ export const GUARD_IN_NAMESPACE: Pick<CommandStore, "lockCommands"> & Pick<Guard
   },
 };
 
-/** Accepts a lease, or the argument of a job or `once` call. */
 function namespaceOf(holder: object | undefined): string | undefined {
-  const lease = findOutermostLease((holder as { lease?: Lease } | undefined)?.lease ?? holder);
-  return (lease?.keeper.commands as { namespace?: string } | undefined)?.namespace;
+  return (findHolderCommands(holder) as { namespace?: string } | undefined)?.namespace;
 }

@@ -147,11 +147,13 @@ onEveryEngine("update", (fixture) => {
       },
     );
 
-    it("loses no successful update when clients in two namespaces update the same key", async () => {
+    it("loses no successful update when two namespaces both claim the same key", async () => {
       const key = fixture.name();
       const store = restStore({ url: fixture.gateway.url, token: TOKEN });
       const add = (namespace: string) =>
-        createLocks({ store, namespace }).update(key, (value) => sleep(20, increment(value)));
+        createLocks({ store, namespace, plainKeysNamespace: namespace }).update(key, (value) =>
+          sleep(20, increment(value)),
+        );
       const calls = Array.from({ length: 10 }, (_, i) => add(i % 2 ? "production" : "preview"));
       const outcomes = await Promise.all(
         calls.map((call) =>

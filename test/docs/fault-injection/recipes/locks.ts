@@ -42,6 +42,7 @@ export const recipes: Recipes = {
   "sharing-add-line": serialized((app) => app.addLine("42"), workInCallback),
   "examples/recipes/src/fenced-writes/sqlite-deposit.ts": serialized((app) => app.deposit(1), insertWorkBefore("const row"), edit("length: 20", "length: 0")),
   "transactions-transfer": serialized((app) => app.transfer("ada", "bob", 1), insertWorkInto("([funds]) => {"), writesLast),
+  "transactions-book-seat": serialized((app) => app.book("1A", "ada"), insertWorkInto("([isTaken]) => {"), writesLast),
   "transactions-credit": serialized((app) => app.credit("ada", "pay-1", 1), insertWorkInto("([state]) => {"), writesLast),
   "examples/recipes/src/attempt-limit/may-try.ts": serialized((app) => app.mayTry("ada"), insertWorkInto("([[now], [count, endsAt]]) => {"), writesLast),
   "update-add-to-cart": serialized((app) => app.addToCart("42", "book"), insertWorkInto("(cart) =>"), writesLast),

@@ -81,6 +81,7 @@ export function tcpStore(connection: Connection, options: StoreTiming): Store {
     throw new HoldfastError("invalid-argument", `${maker}: this client cannot use acks: ${sendBatch}`);
   return {
     ...store,
+    keyPrefix: connection.keyPrefix,
     async run(script, keys, args, options) {
       checkSameSlot(connection, keys);
       try {
