@@ -13,7 +13,14 @@ onEveryEngine("oncePer", (f) => {
   function deliveryAt(job: string, hour: number, daysAgo = 1) {
     const occurrence = new Date((Math.floor(Date.now() / DAY_MS) - daysAgo) * DAY_MS + hour * HOUR_MS);
     const waits = { overlap: "queue", whenRunning: "wait" } as const;
-    return { job, occurrence, schedule: `0 ${hour} * * *`, oncePer: "day", ...waits } as const;
+    return {
+      job,
+      occurrence,
+      schedule: `0 ${hour} * * *`,
+      timeZone: "UTC",
+      oncePer: "day",
+      ...waits,
+    } as const;
   }
 
   it.each([false, true])("runs once if three schedules race (an earlier run: %s)", async (hasRun) => {

@@ -23,7 +23,6 @@ useCalendar();
 describe.each([
   ["with oncePer", MONTHLY],
   ["without oncePer", WITHOUT_ONCE_PER],
-  ["with a message ID and no schedule", { job: "billing", occurrence: "msg_1", keepForMs: 60 * DAY_MS }],
 ])("after a month's run %s", (_, before) => {
   it.each([
     ["0 6 1 * *", "2031-03-01T06:00Z"],
@@ -43,6 +42,47 @@ describe.each([
       await deliver(time.replace("-03-", "-04-"), { ...MONTHLY, schedule });
       expect(billing.charged()).toBe("aabbcc");
     }
+  });
+});
+
+describe("after a run with an ID", () => {
+  const WITH_ID = { job: "billing", occurrence: "msg_1" };
+
+  it("another message resumes it", async () => {
+    const { billing, deliver } = setUp("b");
+    await deliver("2031-03-01T02:00Z", WITH_ID);
+    billing.broken = undefined;
+    const moved = { ...MONTHLY, schedule: "0 6 1 * *", occurrence: "msg_2" };
+    expect(await deliver("2031-03-01T06:00Z", moved)).toMatchObject({ outcome: "ran", occurrence: "msg_1" });
+    expect(billing.charged()).toBe("abc");
+  });
+
+  it("a delivery with a time neither skips nor repeats a new job's period", async () => {
+    const { billing, deliver } = setUp();
+    await deliver("2031-03-01T01:00Z", WITH_ID, () => {});
+    await expect(deliver("2031-03-01T02:00Z", MONTHLY)).rejects.toThrow('it ran as "msg_1"');
+    await deliver("2031-03-01T02:10Z", WITHOUT_ONCE_PER);
+    expect(await deliver("2031-03-01T09:00Z", MONTHLY)).toMatchObject({ why: "succeeded" });
+    expect(billing.charged()).toBe("abc");
+  });
+
+  it("a recovery still starts a dropped period if the job has run by time", async () => {
+    const { billing, deliver } = setUp();
+    await deliver("2031-02-01T02:00Z", MONTHLY, () => {});
+    await deliver("2031-03-01T03:00Z", WITH_ID, () => {});
+    await deliver("2031-03-01T09:00Z", MONTHLY);
+    expect(billing.charged()).toBe("abc");
+  });
+});
+
+it("requires a time zone for a time that isn't due in UTC", async () => {
+  const { deliver } = setUp();
+  const { timeZone: _, ...withoutZone } = MONTHLY;
+  await deliver("2031-02-01T02:00Z", { ...withoutZone, occurrence: "2031-02-01T02:00:00Z" });
+  const inBerlin = { ...withoutZone, occurrence: "2031-03-01T02:00:00+01:00" };
+  await expect(deliver("2031-03-01T01:00Z", inBerlin)).rejects.toThrow("oncePer needs a time zone");
+  expect(await deliver("2031-03-01T01:00Z", { ...inBerlin, timeZone: "Europe/Berlin" })).toMatchObject({
+    outcome: "ran",
   });
 });
 
@@ -146,7 +186,8 @@ it("makes the caller choose between several unfinished runs from before oncePer"
     fail,
   );
   const moved = { ...MONTHLY, schedule: "0 6 1 * *" };
-  await expect(deliver("2031-03-01T06:00Z", moved)).rejects.toThrow(occurrence);
+  for (const options of [MONTHLY, moved])
+    await expect(deliver("2031-03-01T06:00Z", options)).rejects.toThrow(occurrence);
   expect(await deliver("2031-03-01T07:00Z", { ...moved, occurrence })).toMatchObject({
     outcome: "ran",
     occurrence,

@@ -134,6 +134,17 @@ it("cloudflareCron sends a trigger that matches no job only to the jobs with onc
   await expect(invoke(scheduled, MAIN)).rejects.toThrow("the provider is down");
   billing.broken = undefined;
   goTo("2031-03-01T03:00Z");
+  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
   await invoke(scheduled, RECOVERY);
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining(RECOVERY));
   expect([billing.charged(), report.mock.calls]).toEqual(["abc", []]);
+});
+
+it("rejects and records a recovery from another source", async () => {
+  const { fireAt, cron } = setUp(PLATFORMS.Vercel, { schedule: MAIN, oncePer: "month" });
+  vi.stubEnv("VERCEL_PROJECT_ID", "staging");
+  await fireAt("2031-03-01T02:00Z", MAIN);
+  vi.stubEnv("VERCEL_PROJECT_ID", "production");
+  expect(await fireAt("2031-03-01T10:00Z", RECOVERY)).toBe(false);
+  expect(await cron.history("billing")).toHaveLength(2);
 });

@@ -129,6 +129,7 @@ describe.each([VERCEL, QSTASH, LAMBDA])("$name", ({ wrap, scheduled, nameField, 
 
   it.each<readonly [string, Fields]>([
     ["has no name", { manual: true }],
+    ["still has the placeholder", named("<name>")],
     ...["", " ", "x".repeat(118), "a\tb"].map((name) => ["has a malformed name", named(name)] as const),
     ...["2025-01-01T00:00:00Z", "2025-01-01 00:00", "2025-01-01"].map(
       (name) => ["is named by a time", named(name)] as const,

@@ -74,7 +74,7 @@ export function identifyByArrival(
 }
 
 /** Without a time zone, a schedule is read in UTC, which may not be when it fires. */
-function hasTimeZone({ timeZone }: CronRunOptions, schedule: Schedule): boolean {
+export function hasTimeZone({ timeZone }: CronRunOptions, schedule: Schedule): boolean {
   return schedule.hasOwnZone || timeZone !== undefined;
 }
 

@@ -30,7 +30,7 @@ export interface ResolvedPeriod {
 }
 
 /**
- * Returns a job's occurrences in the order they started, without extra runs.
+ * Returns a job's occurrences in the order they started, without extra and manual runs.
  *
  * @param timeZone - For runs of a job that has no stored schedule.
  */
@@ -39,7 +39,7 @@ export function listPastRuns(history: JobHistory, oncePer: Period, timeZone: str
   for (const run of history.runs.filter(hasStarted))
     if (!isExtraRun(run.occurrence))
       attemptsByOccurrence.set(run.occurrence, [run, ...(attemptsByOccurrence.get(run.occurrence) ?? [])]);
-  return [...attemptsByOccurrence.values()]
+  const pastRuns = [...attemptsByOccurrence.values()]
     .map((attempts) => {
       const [first, latest] = [attempts[0], attempts.at(-1)] as [RunRecord, RunRecord];
       const date =
@@ -48,6 +48,11 @@ export function listPastRuns(history: JobHistory, oncePer: Period, timeZone: str
       return { first, latest, date, period: periodOf(oncePer, date) };
     })
     .sort((a, b) => history.runs.indexOf(b.first) - history.runs.indexOf(a.first));
+  // Once a job has run for a scheduled time, a run with an ID is a manual one.
+  const firstTimedIndex = pastRuns.findIndex(({ first }) => first.scheduledAt !== null);
+  return pastRuns.filter(
+    ({ first }, i) => first.scheduledAt !== null || firstTimedIndex < 0 || i < firstTimedIndex,
+  );
 }
 
 /** Returns the occurrences that may have done some of a period's work. There's one, unless some ran without `oncePer`. */

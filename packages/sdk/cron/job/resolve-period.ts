@@ -1,17 +1,19 @@
-import { HoldfastError } from "../../core/errors.ts";
+import { HoldfastError, invalid } from "../../core/errors.ts";
 import type { JobHistory } from "../../runs/commands/task-commands.ts";
 import { MINUTE_MS, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
 import { deriveScheduledTime, matchScheduledTime } from "../schedule/derive-scheduled-time.ts";
 import { occurrenceAt } from "../schedule/occurrence.ts";
 import type { Schedule } from "../schedule/parse-schedule.ts";
 import { localDate, type Period, periodOf } from "../schedule/periods.ts";
-import { identifyByArrival } from "./identify-occurrence.ts";
+import { hasTimeZone, identifyByArrival } from "./identify-occurrence.ts";
 import type { ParsedRunOptions } from "./parse-run-options.ts";
 import { findPeriodRuns, listPastRuns, type ResolvedPeriod } from "./period-runs.ts";
 import type { CronRunOptions } from "./run-options.ts";
 
 // Decides which occurrence a delivery with `oncePer` belongs to. An occurrence is still named by its time, so code
-// without the option, as in a rolling deployment, gets the same record and idempotency keys.
+// without the option, as in a rolling deployment, gets the same record and idempotency keys for that time.
+
+const WITHOUT_ONCE_PER = ", and without oncePer";
 
 /** @throws HoldfastError `refused` if the period's work may have been done under another occurrence. */
 export function resolvePeriod(
@@ -34,10 +36,23 @@ export function resolvePeriod(
       `the job ${JSON.stringify(run.task.job)} didn't run for ${date}, because ${reason}`,
     );
 
+  const occurrence = occurrenceAt(dueAt);
+  const refuseToStart = (reason: string, change = "") =>
+    refuse(
+      `${reason}, so that ${oncePer}'s work may have been done another way. If it wasn't, call cron.run with ` +
+        `occurrence: "${occurrence.id}"${change}. Keep the job's other options, including its schedule.`,
+    );
+  // Only a scheduler that sends IDs shows that they're its runs, rather than manual ones.
+  const [firstRun] = periodRuns;
+  if (firstRun?.first.scheduledAt === null && run.occurrence.scheduledAt !== undefined)
+    throw refuseToStart(`it ran as ${JSON.stringify(firstRun.first.occurrence)}`, WITHOUT_ONCE_PER);
+
   const joinedRun =
     (run.force && periodRuns.find((each) => each === ownRun)) ||
     periodRuns.find(({ latest }) => latest.state === "succeeded") ||
-    periodRuns.find((each) => each === ownRun || periodRuns.length === 1);
+    periodRuns.find(
+      (each) => periodRuns.length === 1 || (each === ownRun && options.occurrence !== undefined),
+    );
   if (joinedRun) {
     const { occurrence: id, scheduledAt } = joinedRun.first;
     return {
@@ -53,11 +68,8 @@ export function resolvePeriod(
         `cron.run as occurrence: ${periodRuns.map(({ first }) => first.occurrence).join(", ")}.`,
     );
 
-  const occurrence = occurrenceAt(dueAt);
-  const howToStart = `If it wasn't, call cron.run with occurrence: "${occurrence.id}"`;
-  const doubt = `so that ${oncePer}'s work may have been done another way.`;
   if (isRecovery && !run.force && pastRuns.length === 0)
-    throw refuse(`it has no earlier run and this isn't its main trigger, ${doubt} ${howToStart}.`);
+    throw refuseToStart("it has no earlier run and this isn't its main trigger");
   const wasScheduled =
     history.schedule === schedule.text &&
     history.timeZone === schedule.timeZone &&
@@ -67,8 +79,7 @@ export function resolvePeriod(
     pastRuns.some((each) => each.period > period) ||
     (forgottenUntil !== undefined &&
       periodOf(oncePer, localDate(forgottenUntil, schedule.timeZone)) >= period);
-  if (mayHaveRun && !wasScheduled)
-    throw refuse(`it didn't have this schedule then, ${doubt} ${howToStart}, and without oncePer.`);
+  if (mayHaveRun && !wasScheduled) throw refuseToStart("it didn't have this schedule then", WITHOUT_ONCE_PER);
   return { occurrence, date, joinedRun: undefined, isRecovery };
 }
 
@@ -90,5 +101,11 @@ function findDueTime(
     scheduledAt % MINUTE_MS === 0 ? 0 : options.skewMs,
   );
   const isDueTime = dueAt >= scheduledAt || matchScheduledTime(schedule, scheduledAt) !== undefined;
+  // If the main trigger fires in a zone that's ahead of UTC, it would pass for a recovery of the previous period.
+  if (!isDueTime && !hasTimeZone(options, schedule))
+    throw invalid(
+      `oncePer needs a time zone to tell which run ${occurrenceAt(scheduledAt).id} belongs to. Set timeZone to the ` +
+        'zone that your scheduler uses, such as "UTC" or "Europe/Berlin".',
+    );
   return { dueAt, isRecovery: !isDueTime || lateMs !== undefined };
 }

@@ -10,6 +10,7 @@ import { type ParsedRunOptions, replanPeriodRun } from "./parse-run-options.ts";
 import { listPastRuns, type ResolvedPeriod, recordedDate } from "./period-runs.ts";
 import { resolvePeriod } from "./resolve-period.ts";
 import type { CronRunOptions } from "./run-options.ts";
+import { findSourceConflict } from "./run-source.ts";
 
 /** Ends a start that another schedule's delivery beat, as in a rolling deployment. */
 class PeriodTaken extends Error {}
@@ -71,7 +72,7 @@ function hasEarlierRun(history: JobHistory, run: ParsedRunOptions, oncePer: Peri
  */
 async function findSuccess<T>(
   { context, retryOptions }: PeriodDelivery<T>,
-  { task, force }: ParsedRunOptions,
+  { task, force, origin }: ParsedRunOptions,
   { joinedRun, isRecovery }: ResolvedPeriod,
 ): Promise<TaskRunResult<T> | undefined> {
   if (force || joinedRun?.latest.state !== "succeeded") return undefined;
@@ -81,7 +82,9 @@ async function findSuccess<T>(
     retryOptions(),
   );
   const [record] = records;
-  if (record && (record.state !== "succeeded" || !isRecovery)) return undefined;
+  // Another source's delivery is recorded, because a rerun of a GitHub workflow looks for its own rejection.
+  const isQuiet = isRecovery && !findSourceConflict(context, origin.source, joinedRun.latest.metadata);
+  if (record && (record.state !== "succeeded" || !isQuiet)) return undefined;
   const { attempt, endedAt, metadata } = joinedRun.latest;
   const { result = null, remembered = false, once: { resultTypes = undefined } = {} } = record ?? {};
   const stored = { result, remembered, ...(resultTypes && { resultTypes }) };

@@ -33,7 +33,8 @@ export interface CronRunOptions extends CommonOptions {
    *
    * The call rejects with `refused` if the period's work may have been done another way. That's the case if the job has
    * no earlier run and the delivery isn't for a due time or is off schedule; if the period is from before a schedule
-   * change, and a later one has run; or if the period has several unfinished runs from before you set this option.
+   * change, and a later one has run; or if the period's runs from before you set this option are ambiguous.
+   * Unless the platform fixes the time zone, a delivery for a time that isn't due also requires `timeZone`.
    */
   readonly oncePer?: "day" | "week" | "month";
   /**

@@ -65,16 +65,15 @@ export function readSource(metadata: unknown, platform: string): SourceFields | 
   return fields?.platform === platform ? fields : undefined;
 }
 
-/** @throws HoldfastError `kind-mismatch` if the run whose work this delivery would skip came from another source. */
-export function rejectOtherSource(
+/** Returns the difference and the remedy if the other run came from another source. */
+export function findSourceConflict(
   { namespace }: RunsClientContext,
-  { job, occurrence }: JobTask,
   source: RunSource | undefined,
   otherRunMetadata: unknown,
-): void {
+): string | undefined {
   const fields = source && readSource(otherRunMetadata, source.platform);
-  if (!fields) return;
-  const conflict = source.findConflict({
+  if (!fields) return undefined;
+  return source.findConflict({
     fields,
     differs: (field) => !!fields[field] && !!source.fields[field] && fields[field] !== source.fields[field],
     // The variable counts even if it names the default, so that apps can share without moving their records.
@@ -82,6 +81,16 @@ export function rejectOtherSource(
       (namespace?.current() ?? DEFAULT_NAMESPACE) !== DEFAULT_NAMESPACE ||
       readNamespaceVariable(processEnv()) !== "",
   });
+}
+
+/** @throws HoldfastError `kind-mismatch` if the run whose work this delivery would skip came from another source. */
+export function rejectOtherSource(
+  context: RunsClientContext,
+  { job, occurrence }: JobTask,
+  source: RunSource | undefined,
+  otherRunMetadata: unknown,
+): void {
+  const conflict = findSourceConflict(context, source, otherRunMetadata);
   if (conflict !== undefined)
     throw new HoldfastError(
       "kind-mismatch",

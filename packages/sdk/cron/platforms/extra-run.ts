@@ -62,6 +62,9 @@ export function parseExtraRun(job: string, givenName: unknown, commands: ManualC
       `an extra run's name must be a string of 1 to ${maxLength} UTF-16 code units without control characters.`,
       commands,
     );
+  // Otherwise, the command in a rejection would repeat every step if it were pasted unchanged.
+  if (/^<.*>$/.test(name))
+    throw logRejection(job, `${name} is a placeholder. Replace it with a name.`, commands);
   if (isMeantAsTime(name))
     throw logRejection(
       job,

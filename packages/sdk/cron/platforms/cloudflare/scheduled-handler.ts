@@ -183,6 +183,11 @@ function createMultiJobHandler(jobs: JobsByName, sharedOptions: AnyOptions = {})
     const dueHandlers = handlers.filter(({ schedule }) => schedule === firedSchedule);
     const matchingHandlers = dueHandlers.length > 0 ? dueHandlers : handlers.filter(({ oncePer }) => oncePer);
     if (matchingHandlers.length === 0) throw noMatchingJobError(trigger, jobs);
+    // This is also how a job's trigger looks if it was changed only in the Worker's configuration.
+    if (dueHandlers.length === 0 && matchingHandlers.length < handlers.length)
+      console.warn(
+        `holdfast: "${trigger.cron}" isn't any job's schedule, so only the jobs with oncePer get this trigger.`,
+      );
     const jobResults = await Promise.allSettled(
       matchingHandlers.map(({ scheduled }) => scheduled.call(this, trigger, env, ctx)),
     );

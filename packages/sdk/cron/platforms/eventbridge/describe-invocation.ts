@@ -7,6 +7,7 @@ import { describeSource } from "./describe-source.ts";
 import {
   describeInvalidTime,
   EVENT_INPUT_ADVICE,
+  RULE_ARN_PATTERN,
   readEvent,
   type ScheduledEvent,
 } from "./identify-occurrence.ts";
@@ -25,6 +26,8 @@ interface Invocation {
   readonly occurrence: string;
   readonly origin: DeliveryOrigin;
   readonly scheduledAt?: number | undefined;
+  /** Set for a rule, which always uses UTC. A Scheduler schedule can have its own zone. */
+  readonly timeZone?: "UTC";
   readonly extraRun?: ExtraRun;
   readonly describeResend: DescribeResend;
 }
@@ -60,6 +63,7 @@ export async function describeInvocation(
   return {
     occurrence,
     scheduledAt,
+    ...(RULE_ARN_PATTERN.test(String(resentEvent.resources[0])) && { timeZone: "UTC" }),
     origin: { trigger: await shortenTriggerName(parsedEvent.job), source },
     describeResend: () =>
       `let Lambda retry it, or send its event again, ${ADD_INPUT}:${formatInvoke(invokedFunctionArn, resentEvent)}`,

@@ -22,7 +22,7 @@ interface EventProblem {
   readonly fix: string;
 }
 
-const RULE_ARN_PATTERN = /^arn:[^:]+:events:[^:]*:[^:]*:rule\/(.+)$/;
+export const RULE_ARN_PATTERN = /^arn:[^:]+:events:[^:]*:[^:]*:rule\/(.+)$/;
 const SCHEDULE_ARN_PATTERN = /^arn:[^:]+:scheduler:[^:]*:[^:]*:schedule\/([^/]+\/[^/]+)$/;
 /**
  * A `time` identifies a run only if it contains a date or an epoch time. Later events could repeat any other value,

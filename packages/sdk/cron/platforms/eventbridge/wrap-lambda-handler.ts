@@ -100,7 +100,11 @@ export function withEventBridge<
         'withEventBridge\'s job name function returned no name, or one built from "undefined" or "null". Check that ' +
           "the event has the expected fields.",
       );
-    const { occurrence, scheduledAt, ...delivery } = await describeInvocation(jobName, event, context);
+    const { occurrence, scheduledAt, timeZone, ...delivery } = await describeInvocation(
+      jobName,
+      event,
+      context,
+    );
     const reportedTimeLimit = {
       ms: context.getRemainingTimeInMillis(),
       settingName: "the function's timeout",
@@ -116,7 +120,7 @@ export function withEventBridge<
         host: "lambda",
         waitUntil: (backgroundPromise: Promise<unknown>) => void backgroundWork.push(backgroundPromise),
       },
-      run: { ...platformSettings.run, job: jobName, occurrence, waitMs },
+      run: { ...platformSettings.run, job: jobName, occurrence, waitMs, ...(timeZone && { timeZone }) },
       ...delivery,
       reportedTimeLimit,
     };
