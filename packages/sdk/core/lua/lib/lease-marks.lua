@@ -4,9 +4,9 @@
 --                          received it. The lease keeps the first call's owner, whose cancel must not end it.
 --                          An extended vote also counts as adopted, because any such call may rely on it.
 --                          So does a converted lease, which lets ../extend.lua accept its earlier tokens.
---   +=+attempt             The lease is protected: it's part of a multi-lock lease. 0b54be75's service cancels
---                          such a lease when another request with its ID times out. Its scripts read this
---                          mark as adopted and spare the lease, while a withdrawal here still ends it.
+--   +=+attempt             The lease is protected: it's a multi-lock lease, which 0b54be75's service
+--                          cancels when another request with its ID times out. Its scripts read this mark
+--                          as adopted and spare the lease, while a withdrawal here still ends it.
 --   +=fence:expiry:nonce   The lease is that waiter's unconfirmed reservation. The mark no longer applies
 --                          once the lease's expiry has changed.
 --
