@@ -48,29 +48,29 @@ describe.each([
 describe("after a run with an ID", () => {
   const WITH_ID = { job: "billing", occurrence: "msg_1" };
 
-  it("another message resumes it", async () => {
+  it("a delivery with that ID resumes it", async () => {
     const { billing, deliver } = setUp("b");
     await deliver("2031-03-01T02:00Z", WITH_ID);
     billing.broken = undefined;
-    const moved = { ...MONTHLY, schedule: "0 6 1 * *", occurrence: "msg_2" };
-    expect(await deliver("2031-03-01T06:00Z", moved)).toMatchObject({ outcome: "ran", occurrence: "msg_1" });
-    expect(billing.charged()).toBe("abc");
-  });
-
-  it("a delivery with a time neither skips nor repeats a new job's period", async () => {
-    const { billing, deliver } = setUp();
-    await deliver("2031-03-01T01:00Z", WITH_ID, () => {});
-    await expect(deliver("2031-03-01T02:00Z", MONTHLY)).rejects.toThrow('it ran as "msg_1"');
-    await deliver("2031-03-01T02:10Z", WITHOUT_ONCE_PER);
+    expect(await deliver("2031-03-01T06:00Z", { ...MONTHLY, ...WITH_ID })).toMatchObject({
+      outcome: "ran",
+      occurrence: "msg_1",
+    });
     expect(await deliver("2031-03-01T09:00Z", MONTHLY)).toMatchObject({ why: "succeeded" });
     expect(billing.charged()).toBe("abc");
   });
 
-  it("a recovery still starts a dropped period if the job has run by time", async () => {
+  it.each([
+    ["a time", {}, false],
+    ["another ID", { occurrence: "msg_2" }, false],
+    ["a time, for a job that has run by time,", {}, true],
+  ])("a delivery with %s neither skips nor repeats the period", async (_, own, hasRun) => {
     const { billing, deliver } = setUp();
-    await deliver("2031-02-01T02:00Z", MONTHLY, () => {});
-    await deliver("2031-03-01T03:00Z", WITH_ID, () => {});
-    await deliver("2031-03-01T09:00Z", MONTHLY);
+    if (hasRun) await deliver("2031-02-01T02:00Z", MONTHLY, () => {});
+    await deliver("2031-03-01T02:00Z", WITH_ID, () => {});
+    await expect(deliver("2031-03-01T02:05Z", { ...MONTHLY, ...own })).rejects.toThrow('it ran as "msg_1"');
+    await deliver("2031-03-01T02:10Z", WITHOUT_ONCE_PER);
+    expect(await deliver("2031-03-01T09:00Z", MONTHLY)).toMatchObject({ why: "succeeded" });
     expect(billing.charged()).toBe("abc");
   });
 });

@@ -148,3 +148,16 @@ it("rejects and records a recovery from another source", async () => {
   expect(await fireAt("2031-03-01T10:00Z", RECOVERY)).toBe(false);
   expect(await cron.history("billing")).toHaveLength(2);
 });
+
+it.each([undefined, "b"])(
+  "a QStash recovery joins a message's run from before oncePer (broken: %s)",
+  async (broken) => {
+    const { billing, fireAt, cron } = setUp(PLATFORMS.QStash, { schedule: MAIN }, broken);
+    goTo("2031-02-01T02:00Z");
+    await cron.run({ job: "billing", schedule: MAIN, timeZone: "UTC" }, () => {});
+    await fireAt("2031-03-01T02:00Z", MAIN);
+    billing.broken = undefined;
+    expect(await fireAt("2031-03-01T10:00Z", RECOVERY, { oncePer: "month" })).toBe(true);
+    expect(billing.charged()).toBe("abc");
+  },
+);

@@ -30,7 +30,7 @@ export interface ResolvedPeriod {
 }
 
 /**
- * Returns a job's occurrences in the order they started, without extra and manual runs.
+ * Returns a job's occurrences in the order they started, without extra runs.
  *
  * @param timeZone - For runs of a job that has no stored schedule.
  */
@@ -39,7 +39,7 @@ export function listPastRuns(history: JobHistory, oncePer: Period, timeZone: str
   for (const run of history.runs.filter(hasStarted))
     if (!isExtraRun(run.occurrence))
       attemptsByOccurrence.set(run.occurrence, [run, ...(attemptsByOccurrence.get(run.occurrence) ?? [])]);
-  const pastRuns = [...attemptsByOccurrence.values()]
+  return [...attemptsByOccurrence.values()]
     .map((attempts) => {
       const [first, latest] = [attempts[0], attempts.at(-1)] as [RunRecord, RunRecord];
       const date =
@@ -48,11 +48,6 @@ export function listPastRuns(history: JobHistory, oncePer: Period, timeZone: str
       return { first, latest, date, period: periodOf(oncePer, date) };
     })
     .sort((a, b) => history.runs.indexOf(b.first) - history.runs.indexOf(a.first));
-  // Once a job has run for a scheduled time, a run with an ID is a manual one.
-  const firstTimedIndex = pastRuns.findIndex(({ first }) => first.scheduledAt !== null);
-  return pastRuns.filter(
-    ({ first }, i) => first.scheduledAt !== null || firstTimedIndex < 0 || i < firstTimedIndex,
-  );
 }
 
 /** Returns the occurrences that may have done some of a period's work. There's one, unless some ran without `oncePer`. */
@@ -64,9 +59,13 @@ export function findPeriodRuns(pastRuns: readonly PastRun[], period: number): Pa
   const candidates = runs.filter(
     ({ first }, i) => i === startedIndex || (i > startedIndex && !recordedDate(first)),
   );
-  // Next to a scheduled time, an ID is a manual run.
-  const scheduledRuns = candidates.filter(({ first }) => first.scheduledAt !== null);
+  const scheduledRuns = candidates.filter(isScheduled);
   return scheduledRuns.length > 0 ? scheduledRuns : candidates;
+}
+
+/** Any other run has only an ID, so it could be a scheduler's or an operator's. `withQStash` sets this host. */
+export function isScheduled({ first, latest }: PastRun): boolean {
+  return first.scheduledAt !== null || first.host === "qstash" || recordedDate(latest) !== undefined;
 }
 
 export function recordedDate({ metadata }: RunRecord): string | undefined {

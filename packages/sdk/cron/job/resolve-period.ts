@@ -7,7 +7,7 @@ import type { Schedule } from "../schedule/parse-schedule.ts";
 import { localDate, type Period, periodOf } from "../schedule/periods.ts";
 import { hasTimeZone, identifyByArrival } from "./identify-occurrence.ts";
 import type { ParsedRunOptions } from "./parse-run-options.ts";
-import { findPeriodRuns, listPastRuns, type ResolvedPeriod } from "./period-runs.ts";
+import { findPeriodRuns, isScheduled, listPastRuns, type ResolvedPeriod } from "./period-runs.ts";
 import type { CronRunOptions } from "./run-options.ts";
 
 // Decides which occurrence a delivery with `oncePer` belongs to. An occurrence is still named by its time, so code
@@ -42,10 +42,9 @@ export function resolvePeriod(
       `${reason}, so that ${oncePer}'s work may have been done another way. If it wasn't, call cron.run with ` +
         `occurrence: "${occurrence.id}"${change}. Keep the job's other options, including its schedule.`,
     );
-  // Only a scheduler that sends IDs shows that they're its runs, rather than manual ones.
-  const [firstRun] = periodRuns;
-  if (firstRun?.first.scheduledAt === null && run.occurrence.scheduledAt !== undefined)
-    throw refuseToStart(`it ran as ${JSON.stringify(firstRun.first.occurrence)}`, WITHOUT_ONCE_PER);
+  const unknownRun = periodRuns.find((each) => each !== ownRun && !isScheduled(each));
+  if (unknownRun)
+    throw refuseToStart(`it ran as ${JSON.stringify(unknownRun.first.occurrence)}`, WITHOUT_ONCE_PER);
 
   const joinedRun =
     (run.force && periodRuns.find((each) => each === ownRun)) ||
