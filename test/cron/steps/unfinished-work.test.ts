@@ -112,8 +112,10 @@ it("counts a retried step by its last try", async () => {
 });
 
 onEveryEngine("a run's error", () => {
-  const failAll = (run: Run, names: string[], fail: () => unknown = decline) =>
-    Promise.allSettled(names.map((name) => step(run, name, fail)));
+  /** Runs the steps one at a time, because they're listed in the order they fail. */
+  async function failAll(run: Run, names: string[], fail: () => unknown = decline): Promise<void> {
+    for (const name of names) await step(run, name, fail).catch(() => {});
+  }
 
   it("has the number of unfinished steps, the first five names, the first cause, and the fix", async () => {
     const [cron, cause] = [createCron(newOptions()), new Error("declined")];
