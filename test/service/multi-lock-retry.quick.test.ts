@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
 import { expectLeaseToSurvive, IDENTITIES, OVERLAPS } from "./overlapping-requests.ts";
-import { clientOf, type Instance, useVirtualService } from "./virtual-service.ts";
+import { clientOf, dropRequest, healthyLink, type Instance, useVirtualService } from "./virtual-service.ts";
 
 const { startInstance } = useVirtualService();
 const names = ["a", "b"];
@@ -32,6 +32,32 @@ describe.each(["one database", "a cluster"] as const)("a multi-lock request on %
     expect(await response).toMatchObject({ status: 409 });
     await sleep(2050);
     for (const name of names) expect(await isFree(service, name)).toBe(true);
+  });
+
+  it.each([{}, ...IDENTITIES])("survives an outage right after each grant: %j", async (identity) => {
+    const service = await startInstance(store);
+    const rival = clientOf(await startInstance(store));
+    const holders = [await rival.acquire("b"), await rival.acquire("c")];
+    const response = service.post("leases/acquire", { names: [...names, "c"], ...identity, waitMs: 20_000 });
+    for (const holder of holders) {
+      await sleep(400);
+      service.link = dropRequest;
+      await sleep(3000);
+      service.link = healthyLink;
+      await sleep(3000);
+      await holder.release();
+    }
+    expect(await response).toMatchObject({ status: 200 });
+  });
+
+  it.each([{}, { owner }])("waits for a busy lock over a 1.1-second round trip: %j", async (identity) => {
+    const service = await startInstance(store);
+    const holder = await clientOf(await startInstance(store)).acquire("b");
+    service.link = ({ deliver }) => sleep(1100).then(deliver);
+    const response = service.post("leases/acquire", { names: [...names, "c"], ...identity, waitMs: 25_000 });
+    await sleep(12_000);
+    await holder.release();
+    expect(await response).toMatchObject({ status: 200 });
   });
 
   it.each([1000, 20_000])("gets its full ttlMs of %i and its lock-delay after a wait", async (ttlMs) => {
@@ -74,9 +100,14 @@ describe.each(["one database", "a cluster"] as const)("a multi-lock request on %
 });
 
 it.each([
-  { lockCount: 32, latencyMs: 150 },
-  { lockCount: 2, latencyMs: 600 },
-])("a multi-lock request that doesn't wait outlasts a slow cluster: %j", async ({ lockCount, latencyMs }) => {
+  { lockCount: 32, latencyMs: 150, owner },
+  { lockCount: 20, latencyMs: 400, owner },
+  { lockCount: 8, latencyMs: 400, owner },
+  { lockCount: 4, latencyMs: 600, owner },
+  { lockCount: 2, latencyMs: 600, owner },
+  { lockCount: 4, latencyMs: 1100, owner: undefined },
+])("a multi-lock request that doesn't wait outlasts a slow cluster: %j", async (scenario) => {
+  const { lockCount, latencyMs, owner } = scenario;
   const service = await startInstance("a cluster");
   service.link = ({ deliver }) => sleep(latencyMs).then(deliver);
   const body = { names: Array.from({ length: lockCount }, (_, i) => `n${i}`), owner, waitMs: 0 };

@@ -6,6 +6,6 @@ import { ATTEMPT_ID_KEY } from "../../packages/sdk/core/kinds/acquire-all.ts";
  * its caller. Through `holdfast/client`, it sends the requests of an HTTP caller that chose its own ID.
  */
 export function withAttemptId(attemptId: string, options: AcquireOptions = {}): AcquireOptions {
-  const internalOptions = { ...options, [ATTEMPT_ID_KEY]: attemptId };
+  const internalOptions = { ...options, [ATTEMPT_ID_KEY]: { attemptId, isAttemptShared: true } };
   return internalOptions;
 }

@@ -6,27 +6,24 @@ import type { AcquireCall } from "../queue/acquire-call.ts";
 // attempt ID, and one that gives up can't always free its partial locks, because another may have returned them. So
 // they expire soon after the wait, and only get the full TTL and lock-delay once the call has them all.
 
-/** Time to request the remaining locks, which a cluster grants one by one. */
-function finishingMs(separateLockCount: number): number {
-  return Math.max(2000, 250 * separateLockCount);
-}
-
 /**
- * The terms that differ for a partial lock. The TTL doesn't include the wait, because it counts from the grant, which
- * can come at any point in that wait. Renewal covers the rest.
+ * How long to hold partial locks, from now: the rest of the wait, plus time to request the remaining locks, which a
+ * cluster grants one by one.
  */
-export function partialTerms(
-  { options: { attemptId, ttlMs } }: AcquireCall,
-  separateLockCount: number,
-): Partial<Pick<AttemptTerms, "ttlMs" | "lockDelayMs">> {
-  return attemptId === undefined
-    ? {}
-    : { ttlMs: Math.min(ttlMs, finishingMs(separateLockCount)), lockDelayMs: 0 };
+export function partialHoldMs(call: AcquireCall, separateLockCount: number, leftMs = call.leftMs()): number {
+  return call.options.isAttemptShared
+    ? Math.max(Math.ceil(leftMs), 0) + Math.max(2000, 250 * separateLockCount)
+    : DAY_MS;
 }
 
-/** How long to renew partial locks, from now. */
-export function partialHoldMs(call: AcquireCall, separateLockCount: number): number {
-  return call.options.attemptId === undefined
-    ? DAY_MS
-    : Math.max(call.leftMs(), 0) + finishingMs(separateLockCount);
+/** The terms that differ for a partial lock. */
+export function partialTerms(
+  call: AcquireCall,
+  separateLockCount: number,
+  leftMs?: number,
+): Pick<AttemptTerms, "ttlMs" | "lockDelayMs"> {
+  const { isAttemptShared, lockDelayMs, ttlMs } = call.options;
+  return isAttemptShared
+    ? { ttlMs: Math.min(ttlMs, partialHoldMs(call, separateLockCount, leftMs)), lockDelayMs: 0 }
+    : { ttlMs, lockDelayMs };
 }

@@ -112,6 +112,8 @@ export type ParsedOptions = {
   readonly cancelFailedAcquire?: CancelFailedAcquire;
   /** Set when acquiring one lock of a multi-lock lease, which the caller doesn't receive yet. */
   readonly isPartial?: boolean;
+  /** Whether the lock service's caller chose the attempt ID or owner, so that a retry can share a multi-lock attempt. */
+  readonly isAttemptShared?: boolean;
   /** See {@link RETRY_WINDOW_KEY}. */
   readonly retryWindow?: RetryWindow | undefined;
   /** See {@link WILL_RELEASE_KEY}. */

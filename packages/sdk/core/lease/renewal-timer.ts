@@ -4,7 +4,7 @@ import type { LeaseState } from "./lease-state.ts";
 import { LeaseTimer } from "./lease-timer.ts";
 
 /** Renew when this fraction of the lease remains, leaving that much time to survive an outage. */
-const RENEW_AT_REMAINING_FRACTION = 2 / 3;
+export const RENEW_AT_REMAINING_FRACTION = 2 / 3;
 
 interface RenewalListener {
   onRenewalDue(): void;

@@ -25,7 +25,8 @@ export interface LockRequest {
   readonly steals?: boolean;
   readonly maxWaiters?: number | undefined;
   tryOnce(commands: LockCommands, claim: Claim, runOptions: RunOptions): Promise<TryAcquireReply>;
-  wait(locks: Locks, options: AcquireOptions): Promise<Lease>;
+  /** @param isAttemptShared - Whether the caller chose the ID or owner, which another request can then repeat. */
+  wait(locks: Locks, options: AcquireOptions, isAttemptShared: boolean): Promise<Lease>;
 }
 
 /** `blocked` is the zero-based index of the unavailable lock. */
@@ -73,8 +74,8 @@ export function multiLockRequest(body: AcquireAllBody): LockRequest {
       const reply = await commands.acquireAll(names, claim, toAttemptTerms(body), runOptions);
       return reply.status === "held" ? { ...reply, place: 0 } : reply;
     },
-    wait(locks, { attemptId, ...options }) {
-      const acquireOptions = { ...options, [ATTEMPT_ID_KEY]: attemptId };
+    wait(locks, { attemptId, ...options }, isAttemptShared) {
+      const acquireOptions = { ...options, [ATTEMPT_ID_KEY]: { attemptId, isAttemptShared } };
       return locks.acquireAll(names, acquireOptions);
     },
   };
