@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
-import type { Lease } from "../../../packages/sdk/core/index.ts";
+import { type Lease, lockedIfPossible } from "../../../packages/sdk/core/index.ts";
 import { onEveryRoute } from "../../support/lock-routes.ts";
 
 const SHORT = { ttlMs: 1000, renew: false };
@@ -36,6 +36,14 @@ onEveryRoute("a request function that returns after its lease is lost", ({ conne
     ["saw the abort and returned a value", (signal) => signal.aborted && null, null],
   ])("has a result if it %s", async (_, finish, result) => {
     expect(await errorAfter(finish)).toHaveProperty("result", result);
+  });
+
+  it("makes lockedIfPossible reject only if it stopped for the abort", async () => {
+    const run = (name: string, finish: (signal?: AbortSignal) => unknown) =>
+      lockedIfPossible(connect(), name, SHORT, (lease) => sleep(2000).then(() => finish(lease?.signal)));
+    await expect(run("a", (signal) => void signal?.aborted)).rejects.toMatchObject({ code: "lost" });
+    await expect(run("b", (signal) => signal?.aborted)).resolves.toBe(true);
+    await expect(run("c", () => {})).resolves.toBeUndefined();
   });
 
   it("resolves if it stopped for close()", async () => {

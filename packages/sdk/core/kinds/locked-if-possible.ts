@@ -47,7 +47,8 @@ const MAX_DETECTION_RESTARTS = 3;
  *
  * If the database is down, full, or out of quota, this logs a warning and calls `fn` with `undefined` instead of a
  * lease. A database that's slower than `answerWithinMs` is treated as down. `fn` runs at most once, and never without a
- * lease after the call has found the lock busy. Unlike `request`, this returns the result even if the lease was lost.
+ * lease after the call has found the lock busy. Unlike `request`, this returns the result even if the lease was lost,
+ * unless `fn` found its signal aborted and returned nothing. Then it rejects with a LockLostError, as `request` does.
  *
  * It's an outage if the database or lock service times out, refuses connections, or returns a server error such as 503,
  * or if Upstash has stopped the database ("temporarily rate-limited"). It isn't one if settings are missing, Redis is
@@ -105,7 +106,7 @@ export async function lockedIfPossible<T>(
   const outcome = await requestLockUnlessDown(locks, name, options, answerWithinMs, runAndRemember).catch(
     (error) => {
       // The caller accepts duplicate work, so finished work counts even if its lease was lost.
-      if (finishedWork && hasCode(error, "lost")) return finishedWork;
+      if (finishedWork && hasCode(error, "lost") && "result" in error) return finishedWork;
       throw error;
     },
   );
