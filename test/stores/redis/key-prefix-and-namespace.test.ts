@@ -18,8 +18,8 @@ describe.each(
     "node-redis": async (keyPrefix: string) => nodeRedisStore(await clients.nodeRedis(server, { keyPrefix })),
   }),
 )("in staging, a plain key with %s", (library, connect) => {
-  const key = `${library}:count`;
-  async function listCalls(keyPrefix: string) {
+  const plainKey = `${library}:count`;
+  async function listCalls(keyPrefix: string, key = plainKey) {
     const options = { store: await connect(keyPrefix), namespace: "staging" };
     return [
       () => createGuard(options).set(key, "1", { fence: 1 }),
@@ -30,12 +30,17 @@ describe.each(
 
   test("is accepted if the client's keyPrefix contains the namespace", async () => {
     for (const call of await listCalls("app:staging:")) await call();
-    expect(await clients.ioredis(server).get(`app:staging:${key}`)).toBe("3");
+    expect(await clients.ioredis(server).get(`app:staging:${plainKey}`)).toBe("3");
+  });
+
+  test("is accepted once it has the namespace, even if the keyPrefix doesn't end in a separator", async () => {
+    for (const call of await listCalls("myapp_", `staging:${plainKey}`)) await call();
+    expect(await clients.ioredis(server).get(`myapp_staging:${plainKey}`)).toBe("3");
   });
 
   test("is rejected if production could have the same keyPrefix", async () => {
     for (const call of await listCalls("app:"))
       await expect(call()).rejects.toThrow("doesn't contain the namespace");
-    expect(await clients.ioredis(server).get(`app:${key}`)).toBeNull();
+    expect(await clients.ioredis(server).get(`app:${plainKey}`)).toBeNull();
   });
 });

@@ -49,8 +49,8 @@ export interface LocksOptions extends ClientOptions, StoreOption {
   readonly namespace?: string | undefined;
   /**
    * The one namespace in which `update` and `transaction` can use any Redis key. In every other namespace, they reject
-   * a key that doesn't contain that namespace between separators (`:`, `/`, a brace, or either end). A Redis client's
-   * `keyPrefix` counts as part of the key. Pass production's namespace as a constant, so that staging still rejects
+   * a key that doesn't contain that namespace between separators (`:`, `/`, a brace, or either end). The namespace can also
+   * be in a Redis client's `keyPrefix`. Pass production's namespace as a constant, so that staging still rejects
    * production's keys. Memory stores and Durable Objects accept any key. Default: `holdfast`.
    */
   readonly plainKeysNamespace?: string | undefined;

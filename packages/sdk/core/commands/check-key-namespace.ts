@@ -23,7 +23,7 @@ export function checkKeyNamespace(
   if (namespace === plainKeysNamespace) return;
   // A dot is the only character of a namespace that's special in a pattern.
   const pattern = new RegExp(`(^|[:/{}])${namespace.replaceAll(".", "\\.")}($|[:/{}])`);
-  if (keys.every((key) => pattern.test(keyPrefix + key))) return;
+  if (keys.every((key) => pattern.test(key) || pattern.test(keyPrefix + key))) return;
   throw invalid(
     `a key doesn't contain the namespace "${namespace}", so it belongs to "${plainKeysNamespace}", which has different ` +
       `locks. Add the namespace, as in "${namespace}:cart" or "{${namespace}:cart}:items". If this is production, ` +
