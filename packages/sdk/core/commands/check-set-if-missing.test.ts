@@ -14,6 +14,8 @@ it.each([
   ["MSETNX k 0 j 0", "INCR j; INCR k"],
   ["MSETEX 2 k 0 j 0 NX EX 60", "INCR j; INCREX k"],
   ["RENAMENX j k", "INCR k"],
+  ["COPY j k", "INCR k"],
+  ["COPY j REPLACE", "INCR REPLACE"],
   ["HSETNX k f 0", "HINCRBY k f -1"],
   ["HSETEX k FNX EX 60 FIELDS 2 f 0 g 0", "HINCRBY k f 1; HINCRBYFLOAT k g 1"],
   ["HSETEX k NX FIELDS 1 f 0", "HINCRBY k f 1"],
@@ -43,6 +45,7 @@ it.each([
 it.each([
   "SET NX NX",
   "SET k v XX",
+  "COPY j k replace",
   "SET k v IFEQ NX",
   "MSETEX 1 NX NX EX 60",
   "HSETEX NX FIELDS 1 FNX NX",

@@ -41,8 +41,9 @@ function findTargetsSetIfMissing([name, key = "", ...args]: Argv): Target[] {
       const pairsEnd = 2 * Number(key);
       return hasNx(args.slice(pairsEnd)) ? strings(namesOf(args.slice(0, pairsEnd))) : [];
     }
+    case "COPY":
     case "RENAMENX":
-      return strings(args);
+      return args.slice(1).some((option) => /^REPLACE$/i.test(option)) ? [] : strings(args.slice(0, 1));
     case "HSETNX":
       return [[key, "hash", args[0]]];
     case "HSETEX": {
