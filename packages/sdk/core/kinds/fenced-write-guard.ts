@@ -41,7 +41,8 @@ export interface GuardOptions extends StoreOption {
 /** Options for a guard's `delete`, shared by all guarded writes. */
 export interface GuardedDeleteOptions {
   /**
-   * Your lease's fencing token (`lease.fence`), a positive safe integer. You can pass the lease itself as the options.
+   * Your lease's fencing token (`lease.fence`), a positive safe integer. Prefer passing the lease itself as the options,
+   * which also gives the guard its namespace and signal.
    */
   readonly fence: number;
   /** Aborts the call, rejecting with the signal's reason. The write may still have been applied. */
@@ -79,9 +80,9 @@ export interface Guard {
    * @throws HoldfastError for the same reasons as `set`, plus `kind-mismatch` if the value isn't UTF-8.
    * @example
    * ```ts
-   * const count = await guard.get("count", { fence: lease.fence });
+   * const count = await guard.get("count", lease);
    * if (count.outcome === "stale") throw new Error("another process has taken over");
-   * await guard.set("count", String(Number(count.value) + 1), { fence: lease.fence });
+   * await guard.set("count", String(Number(count.value) + 1), lease);
    * ```
    */
   get(key: string, options: GuardedDeleteOptions): Promise<GuardedRead>;
@@ -95,7 +96,7 @@ export interface Guard {
    * safe), or `kind-mismatch` if the key doesn't hold a string.
    * @example
    * ```ts
-   * const { outcome } = await guard.set("invoice:42", JSON.stringify(invoice), { fence: lease.fence });
+   * const { outcome } = await guard.set("invoice:42", JSON.stringify(invoice), lease);
    * if (outcome === "stale") throw new Error("another process has taken over");
    * ```
    */
