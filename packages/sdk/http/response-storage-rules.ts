@@ -8,6 +8,7 @@ export { type ShouldStoreResponse, shouldReleaseKey };
 export interface ResponseStorageRules extends StorageOptions {
   readonly remember: ShouldStoreResponse;
   readonly timeoutMs?: number | undefined;
+  readonly times: { readonly lockAtMostForMs: number };
 }
 
 /** What to store for a key. `undefined` frees the key. */
@@ -52,8 +53,22 @@ export function lateOutcome(
   rules: Pick<ResponseStorageRules, "remember">,
 ): OutcomeToStore {
   const canRerun =
-    lateResult && allowsRerun(lateResult.response, { error: lateResult.error, mayBeTimeout: true }, rules);
+    lateResult &&
+    !mayBeFromSentResponse(lateResult.error) &&
+    allowsRerun(lateResult.response, { error: lateResult.error, mayBeTimeout: true }, rules);
   return canRerun ? undefined : INTERRUPTED_RESPONSE;
+}
+
+/** Recognizes the errors that a successful handler gets for using a response that the timeout has already sent. */
+function mayBeFromSentResponse(error: unknown): boolean {
+  const { code, name, message } = Object(error);
+  if (/^ERR_(STREAM_|HTTP2?_HEADERS_SENT|HTTP2_INVALID_STREAM)/.test(code)) return true;
+  // From `res.sendFile()` and `res.download()`.
+  if (/^(Can't set headers after|Request aborted)/.test(message)) return true;
+  // Each runtime has its own words for a body that has been read.
+  return (
+    name === "TypeError" && /disturbed|(is|or) locked|consumed|unusable|already (been )?used/i.test(message)
+  );
 }
 
 /** Recognizes errors from http-errors, @fastify/error, Hono, and Nest. */

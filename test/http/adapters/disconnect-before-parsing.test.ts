@@ -17,6 +17,32 @@ describe.each([
   ["4", express4],
   ["5", express5],
 ])("Express %s", (_, express) => {
+  it("emits the request's aborted and close events once, and keeps its unread body", async () => {
+    const [client, destroyed] = [new AbortController(), gate()];
+    const events: string[] = [];
+    const waitForDisconnect: RequestHandler = async (request, _, next) => {
+      for (const event of ["aborted", "close"]) request.on(event, () => events.push(event));
+      await vi.waitFor(() => expect(request.complete).toBe(true));
+      client.abort();
+      await vi.waitFor(() => expect(events).toContain("close"));
+      request.once("close", destroyed.open);
+      next();
+    };
+    const router = express
+      .Router()
+      .use(
+        waitForDisconnect,
+        express.json(),
+        (request, response) => void response.status(201).send(request.body.item),
+      );
+    await using server = await serve(express().use(idempotent(router, optionsWith({}))));
+    const init = { method: "POST", headers: headersForAnn(), body: '{"item":"book"}' };
+    await expect(fetch(server.url, { ...init, signal: client.signal })).rejects.toThrow();
+    expect(await summarize(await fetch(server.url, init))).toBe("201 book replayed");
+    await destroyed.opened;
+    expect(events).toEqual(["aborted", "close"]);
+  });
+
   describe.each([true, false])("with compareBody: %s", (compareBody) => {
     it.each([
       ["201 book replayed", "parser, sign-in, wrapper"],

@@ -1,7 +1,15 @@
+import { Readable } from "node:stream";
+import { pipeline } from "node:stream/promises";
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { getRequestListener } from "@hono/node-server";
 import express, { type RequestHandler } from "express";
 import { type FastifyReply, fastify, type RouteHandlerMethod } from "fastify";
-import { type Context, Hono } from "hono";
+import { type Context, Hono, type MiddlewareHandler } from "hono";
+import { every } from "hono/combine";
+import { compress } from "hono/compress";
+import { setCookie } from "hono/cookie";
+import { cors } from "hono/cors";
+import { timing } from "hono/timing";
 import { describe, expect, it } from "vitest";
 import { createLocks } from "../../../packages/sdk/core/index.ts";
 import { idempotent } from "../../../packages/sdk/http/express/index.ts";
@@ -27,21 +35,31 @@ function itRerunsOnlyFailures(start: (work: Work) => Promise<Server>): void {
     ["409 answer-not-kept", "succeeds", () => 201],
     ["409 answer-not-kept", "declines with a status that remember keeps", () => 402],
     ["201 paid", "responds with a 500", () => 500],
+    ["201 paid", "responds with a 504", () => 504],
     ["201 paid", "throws", () => JSON.parse("")],
-  ])("gives a retry %s if the handler %s after the timeout", async (expected, _, end) => {
-    const mayEnd = gate();
-    let runs = 0;
-    await using server = await start(async () => (++runs === 1 ? mayEnd.opened.then(end) : 201));
-    const init = { method: "POST", headers: headersForAnn(), body: "{}" };
-    expect((await server.send(init)).status).toBe(504);
-    await nextTurn();
-    mayEnd.open();
-    await expect
-      .poll(async () => summarize(await server.send(init)), { timeout: 5000 })
-      .not.toMatch(/in-progress|timeout/);
-    expect(await summarize(await server.send(init))).toContain(expected);
-    expect(runs).toBe(expected === "201 paid" ? 2 : 1);
-  });
+  ])("gives a retry %s if the handler %s after the timeout", (expected, _, end) =>
+    expectRetry(start, expected, end),
+  );
+}
+
+async function expectRetry(
+  start: (work: Work) => Promise<Server>,
+  expected: string,
+  end = () => 201,
+  timeoutStatus = 504,
+): Promise<void> {
+  const mayEnd = gate();
+  let runs = 0;
+  await using server = await start(async () => (++runs === 1 ? mayEnd.opened.then(end) : 201));
+  const init = { method: "POST", headers: headersForAnn(), body: "{}" };
+  expect((await server.send(init)).status).toBe(timeoutStatus);
+  await nextTurn();
+  mayEnd.open();
+  await expect
+    .poll(async () => summarize(await server.send(init)), { timeout: 5000 })
+    .not.toMatch(/in-progress|timeout/);
+  expect(await summarize(await server.send(init))).toContain(expected);
+  expect(runs).toBe(expected === "201 paid" ? 2 : 1);
 }
 
 async function listen(app: Parameters<typeof serve>[0]): Promise<Server> {
@@ -142,5 +160,100 @@ describe.each<[string, (app: Hono, work: Work) => unknown]>([
     );
     addRoute(app, work);
     return { send: async (init) => app.request("/", init), [Symbol.asyncDispose]: async () => {} };
+  });
+});
+
+it.each<[string, (response: express.Response) => unknown]>([
+  ["skips its response because headersSent is true", (response) => response.headersSent || response.end()],
+  ["ends with pipeline()", (response) => pipeline(Readable.from(["paid"]), response)],
+  ["ends with download()", (response) => response.download(import.meta.filename)],
+])("doesn't rerun an Express router that succeeds late and %s", (_, end) =>
+  expectRetry((work) => {
+    const router = express.Router().use((_, response) => work().then(() => end(response)));
+    const route = idempotent(router, { ...options(), lockAtMostForMs: 3000 });
+    return listen(express().set("env", "test").use(express.json(), route));
+  }, "409 answer-not-kept"),
+);
+
+// `app.request()` never consumes the timeout's response, so it hides the errors that a sent one causes.
+describe("Hono on Node", () => {
+  const onNode = (addRoute: (app: Hono, work: Work) => unknown) => (work: Work) => {
+    const app = new Hono().onError((error, c) =>
+      "getResponse" in error ? error.getResponse() : c.text("no", 500),
+    );
+    addRoute(app, work);
+    return listen(getRequestListener(app.fetch));
+  };
+  const setsCookie = (work: Work) => async (c: Context) => {
+    try {
+      await work();
+      setCookie(c, "order", "1");
+      return c.redirect("/orders/1", 303);
+    } catch {
+      return c.text("no", 500);
+    }
+  };
+  const audit: MiddlewareHandler = async (c, next) => {
+    await next();
+    await c.res.clone().text();
+  };
+  const failsAfterward: MiddlewareHandler = (_, next) => next().then(() => JSON.parse(""));
+
+  it.each<[string, (app: Hono, work: Work) => unknown]>([
+    ["sets a cookie and redirects", (app, work) => app.post("/", idempotency(options()), setsCookie(work))],
+    [
+      "sets a cookie after lockRoute's timeoutMs",
+      (app, work) =>
+        app.post(
+          "/",
+          idempotency(optionsWith({ remember })),
+          lockRoute("a", { locks: createLocks({ store: memoryStore() }), timeoutMs: 100 }, setsCookie(work)),
+        ),
+    ],
+    [
+      "is inside every() with middleware that reads the response",
+      (app, work) => app.post("/", idempotency(options()), every(audit, respond(work))),
+    ],
+  ])("doesn't rerun a handler that succeeds late and %s", (_, addRoute) =>
+    expectRetry(onNode(addRoute), "409 answer-not-kept"),
+  );
+
+  describe.each<[string, MiddlewareHandler]>([
+    [
+      "compress(), cors(), and timing()",
+      every(compress(), cors({ origin: "https://example.com" }), timing()),
+    ],
+    ["middleware that reads the response", audit],
+  ])("behind %s", (_, middleware) => {
+    itRerunsOnlyFailures(
+      onNode((app, work) => app.post("/", idempotency(options()), middleware, respond(work))),
+    );
+  });
+
+  it("doesn't rerun a late success if middleware throws afterward", () =>
+    expectRetry(
+      onNode((app, work) => app.post("/", idempotency(options()), failsAfterward, respond(work))),
+      "409 answer-not-kept",
+    ));
+
+  it("reruns a late 500 if onError turned the timeout into a 500 too", () => {
+    const start = onNode((app, work) =>
+      app.onError((_, c) => c.text("no", 500)).post("/", idempotency(options()), respond(work)),
+    );
+    return expectRetry(start, "201 paid", () => 500, 500);
+  });
+
+  it("doesn't rerun a late success that inherits a status from c.status() in onError", () => {
+    const start = onNode((app, work) =>
+      app
+        .onError((error, c) => {
+          if ("code" in error && error.code !== "timeout" && "getResponse" in error)
+            return error.getResponse();
+          c.status(500);
+          return c.text("no");
+        })
+        .post("/", idempotency(options()), (c) => work().then(() => c.text("paid"))),
+    );
+    return expectRetry(start, "409 answer-not-kept", () => 201, 500);
   });
 });

@@ -42,3 +42,19 @@ export function dropResponse(c: Context): void {
   c.finalized = false;
   for (const [name, value] of headers) if (CORS_HEADERS.test(name)) c.header(name, value);
 }
+
+/**
+ * Call it before responding in place of a handler that's still running. `c.header()` copies the response, which can throw
+ * once that has been sent. A handler that did its work would then look as if it had failed.
+ */
+export function ignoreLateHeaderErrors(c: Context): void {
+  const setHeader = c.header.bind(c);
+  function header(...args: Parameters<typeof setHeader>): void {
+    try {
+      setHeader(...args);
+    } catch (error) {
+      if (!c.finalized) throw error;
+    }
+  }
+  Object.defineProperty(c, "header", { value: header, configurable: true, writable: true });
+}

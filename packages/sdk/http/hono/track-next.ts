@@ -13,7 +13,7 @@ import {
 import { TIMEOUT_STATUSES, waitForBufferTimeout } from "../response-timeouts.ts";
 import type { TrackedHandler } from "../run-handler-or-replay.ts";
 import { INTERRUPTED_RESPONSE, withheldResponse } from "../stored-response.ts";
-import { dropResponse, Refusal } from "./middleware-http-exception.ts";
+import { dropResponse, ignoreLateHeaderErrors, Refusal } from "./middleware-http-exception.ts";
 import { type DownstreamResult, watchDownstream } from "./watch-downstream.ts";
 
 // What's stored is the response that Hono has when `next()` resolves, so a response that lost to a
@@ -33,19 +33,19 @@ export function trackNext(
   const settled = (needsLateResult ? watchDownstream(c, next, noteResult) : next)();
   let isAbandoned = false;
 
+  /** The first result is the handler's. Middleware that fails after it may only have tripped over the timeout's response. */
   function noteResult(result: DownstreamResult): void {
-    // A response with the timeout's own status is probably `c.res`, or got that status from `c.status()` in `onError`.
-    const isOwnResponse = (value: unknown) =>
-      isResponse(value) && !(c.finalized && value.status === c.res.status);
-    if ("thrown" in result || isOwnResponse(result.returned)) downstreamResult = result;
+    if ("thrown" in result) downstreamResult ??= result;
+    else if (!isOwnResponse(c, result.returned)) downstreamResult ??= { returned: undefined };
+    // Middleware may recover from the handler's failure.
+    else if (!downstreamResult || result.returned.status < 400) downstreamResult = result;
   }
 
   function findLateResult(): LateResult | undefined {
-    if (downstreamResult && "returned" in downstreamResult)
-      return { response: downstreamResult.returned as Response };
+    if (!downstreamResult) return undefined;
     // Hono does put the error handler's response in `c.res`.
-    const error = downstreamResult ? downstreamResult.thrown : !isTimeout(c.error) && c.error;
-    return error ? { response: c.res, error } : undefined;
+    if ("thrown" in downstreamResult) return { response: c.res, error: downstreamResult.thrown };
+    return isResponse(downstreamResult.returned) ? { response: downstreamResult.returned } : undefined;
   }
 
   function outcomeWithoutResponse(): OutcomeToStore {
@@ -75,13 +75,21 @@ export function trackNext(
 
   return {
     settled,
-    verdict: settled.then(chooseWhatToStore).catch(() => interruptedOutcome(rules)),
+    verdict: settled.then(chooseWhatToStore).catch(outcomeWithoutResponse),
     responseDue: waitForBufferTimeout(settled.catch(() => {})),
     abandon() {
       isAbandoned = true;
       dropResponse(c);
+      ignoreLateHeaderErrors(c);
     },
   };
+}
+
+/** Excludes the timeout's response, and one that may have inherited its status from `c.status()` in `onError`. */
+function isOwnResponse(c: Context, value: unknown): value is Response {
+  if (!isResponse(value)) return false;
+  if (!c.finalized || value.status !== c.res.status) return true;
+  return value !== c.res && value.status !== c.newResponse(null).status;
 }
 
 function isTimeout(error: unknown): boolean {

@@ -36,6 +36,7 @@ export function preserveRequestBody(request: IncomingMessage): () => void {
     destroy(error?: Error) {
       if (!deferredDestroy && socket.destroyed && keepSocketReadable()) {
         deferredDestroy = () => destroy(request.readableEnded ? undefined : error);
+        process.nextTick(announceDisconnect, request);
         return request;
       }
       // The body was fully read, or the handler doesn't want the rest.
@@ -44,4 +45,15 @@ export function preserveRequestBody(request: IncomingMessage): () => void {
     },
   });
   return stopPreserving;
+}
+
+/** Emits the events that `destroy` would have, unless a parser is reading the body and would give up on seeing them. */
+function announceDisconnect(request: IncomingMessage): void {
+  if (request.destroyed || request.listenerCount("data") + request.listenerCount("readable") > 0) return;
+  for (const event of ["aborted", "close"]) {
+    const listeners = request.listeners(event) as (() => void)[];
+    request.emit(event);
+    // The real `destroy` emits the event again.
+    for (const listener of listeners) request.off(event, listener);
+  }
 }

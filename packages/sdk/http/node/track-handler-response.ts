@@ -1,5 +1,6 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import { setImmediate as nextTurn } from "node:timers/promises";
+import { raceTimeout, systemClock } from "../../core/clock.ts";
 import { withResolvers } from "../../core/promise-with-resolvers.ts";
 import { isResponse } from "../../runs/results/classify-response.ts";
 import {
@@ -21,6 +22,8 @@ import { toHeaders } from "./response-status-and-headers.ts";
 import type { OutputMethods } from "./send-response.ts";
 
 // Stores the response once it's complete, whether the handler or other code wrote it.
+
+const MAX_STORAGE_MARGIN_MS = 10_000;
 
 export interface NodeHandlerCall {
   readonly request: IncomingMessage;
@@ -58,9 +61,12 @@ export function trackHandler(
   lostSignal.addEventListener("abort", recording.interrupt);
   void streamSent?.then(recording.markStreaming);
   let handlerError: unknown;
-  const handlerFailed = withResolvers<LateResult>();
-  // A lost lease counts as a crash.
-  lostSignal.addEventListener("abort", () => handlerFailed.resolve(lateResult(500)));
+  const handlerFailed = withResolvers<LateResult | undefined>();
+  lostSignal.addEventListener("abort", () => handlerFailed.resolve(undefined));
+  // A run that outlives its lease counts as a crash, which `remember` would rerun, so leave time to store the outcome.
+  const { lockAtMostForMs } = rules.times;
+  const stopWaitingAt =
+    performance.now() + lockAtMostForMs - Math.min(lockAtMostForMs / 4, MAX_STORAGE_MARGIN_MS);
 
   function forward(error: unknown, next: () => void): void {
     handlerError ||= error;
@@ -114,7 +120,7 @@ export function trackHandler(
   // A router or a callback may respond long after the handler has returned. One that returns after the timeout is done.
   const endedLate = handlerEnded.then(() => (lateResponseOf(nodeResponse) ? nextTurn(undefined) : never()));
 
-  /** Waits to see how the handler ends. Resolves to `undefined` if it ends without responding. */
+  /** Waits to see how the handler ends. Resolves to `undefined` if it isn't seen to respond or fail. */
   async function findLateResult(lateResponse: LateResponse): Promise<LateResult | undefined> {
     const recordedResponse = await recording.started;
     if (recordedResponse) return lateResult(recordedResponse.status, handlerError);
@@ -123,12 +129,13 @@ export function trackHandler(
         ? lateError(payload)
         : lateResult((isResponse(payload) ? payload : lateResponse).status),
     );
-    return Promise.race([
+    const ending = Promise.race([
       lateResponse.started.then(lateResult),
       handlerFailed.promise,
       payloadResult ?? never(),
       endedLate,
     ]);
+    return raceTimeout(systemClock, Math.max(0, stopWaitingAt - performance.now()), ending, undefined, true);
   }
 
   async function chooseWithoutResponse(): Promise<OutcomeToStore> {
