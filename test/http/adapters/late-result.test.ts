@@ -1,6 +1,6 @@
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
-import { setImmediate as nextTurn } from "node:timers/promises";
+import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
 import { getRequestListener } from "@hono/node-server";
 import express, { type RequestHandler } from "express";
 import { type FastifyReply, fastify, type RouteHandlerMethod } from "fastify";
@@ -256,4 +256,19 @@ describe("Hono on Node", () => {
     );
     return expectRetry(start, "409 answer-not-kept", () => 201, 500);
   });
+});
+
+it("reruns an Express handler that fails shortly before lockAtMostForMs", async () => {
+  // The timeout is already within the last quarter of the limit.
+  const lateOptions = optionsWith({ timeoutMs: 6100, lockAtMostForMs: 8000, remember });
+  const start = (work: Work) =>
+    listen(
+      express().use(
+        idempotent(
+          sendStatus(() => work().then((status) => sleep(100, status))),
+          lateOptions,
+        ),
+      ),
+    );
+  await expectRetry(start, "201 paid", () => 500);
 });

@@ -135,6 +135,8 @@ export function trackHandler(
       payloadResult ?? never(),
       endedLate,
     ]);
+    // A handler that's known to be running can still fail, so the limit applies only once it has returned.
+    await Promise.race([ending, handlerEnded.then(() => nextTurn())]);
     return raceTimeout(systemClock, Math.max(0, stopWaitingAt - performance.now()), ending, undefined, true);
   }
 
