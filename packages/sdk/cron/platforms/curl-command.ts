@@ -55,7 +55,7 @@ export function formatCurl(
 function quoteUrl({ origin, pathname, search }: URL, secrets: readonly string[]): string {
   // A parsed URL has no line breaks, so they can delimit the variables' names.
   const query = withoutSecret(search, secrets).replace(
-    /([?&])([^=&]+)=[^&]+/g,
+    /(^\?|&)([^=&]+)=[^&]+/g,
     (parameter, separator, name) =>
       CREDENTIAL_PATTERN.test(name)
         ? `${separator}${name}=\nQUERY_${name.toUpperCase().replace(/\W/g, "_")}\n`
