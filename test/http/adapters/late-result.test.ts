@@ -260,7 +260,7 @@ describe("Hono on Node", () => {
 
 it("reruns an Express handler that fails shortly before lockAtMostForMs", async () => {
   // The timeout is already within the last quarter of the limit.
-  const lateOptions = optionsWith({ timeoutMs: 6100, lockAtMostForMs: 8000, remember });
+  const lateOptions = { ...options(6100), lockAtMostForMs: 8000 };
   const start = (work: Work) =>
     listen(
       express().use(
