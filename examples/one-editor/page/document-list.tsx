@@ -14,7 +14,10 @@ export function DocumentList({ documents, drafts, openId }: DocumentListProps) {
       {documents.map(({ id, title }) => (
         <a key={id} href={`#${id}`} aria-current={id === openId ? "page" : undefined}>
           <span>
-            {title} {drafts.get(id) && <small>Not saved</small>}
+            {title}{" "}
+            {drafts.get(id) && (
+              <small>Not saved{drafts.get(id)?.lastSave === "failed" && ": saving failed"}</small>
+            )}
           </span>
           <Badge id={id} />
         </a>

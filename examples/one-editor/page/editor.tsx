@@ -1,11 +1,18 @@
 import { useLock } from "holdfast/react";
+import { type MouseEvent, useRef } from "react";
 import { LockBanner } from "./lock-banner.tsx";
 import type { DocumentInfo, Session } from "./session.ts";
 import type { Drafts } from "./use-drafts.ts";
 import { useFailure } from "./use-failure.ts";
 import { useText } from "./use-text.ts";
 
-export function Editor({ id, title, session, drafts }: DocumentInfo & { session: Session; drafts: Drafts }) {
+interface EditorProps extends DocumentInfo {
+  readonly session: Session;
+  readonly drafts: Drafts;
+  readonly isShown: boolean;
+}
+
+export function Editor({ id, title, session, drafts, isShown }: EditorProps) {
   const lock = useLock(`document:${id}`, { idleMs: 5 * 60_000, onIdle: (): Promise<void> => text.save() });
   const text = useText(session, drafts, id, lock.status === "held" ? lock.lease : undefined);
 
@@ -23,16 +30,25 @@ export function Editor({ id, title, session, drafts }: DocumentInfo & { session:
     if (confirm("Discard the text that is not saved?")) text.discard();
   };
 
+  // Every button here disappears or is disabled after a click, which would drop the focus.
+  const textarea = useRef<HTMLTextAreaElement>(null);
+  const keepFocus = ({ target }: MouseEvent) =>
+    target instanceof HTMLButtonElement && textarea.current?.focus();
+
+  if (!isShown) return null;
   return (
-    <article>
+    <article onClickCapture={keepFocus}>
       <h2>{title}</h2>
       <LockBanner
         lock={lock}
+        isOpen={text.isEditable}
+        openError={text.openError}
         canFinish={!text.hasDraft || text.canSave}
         onFinish={finish}
         onTakeOver={showingFailure("Taking over", lock.takeOver)}
       />
       <textarea
+        ref={textarea}
         aria-label="Text"
         value={text.value}
         readOnly={!text.isEditable}

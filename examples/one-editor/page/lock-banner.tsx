@@ -2,16 +2,20 @@ import type { UseLock } from "holdfast/react";
 
 interface LockBannerProps {
   readonly lock: UseLock;
+  /** Whether the text has been loaded for editing under the current lease. */
+  readonly isOpen: boolean;
+  readonly openError: Error | undefined;
   readonly canFinish: boolean;
   readonly onFinish: () => void;
   readonly onTakeOver: () => void;
 }
 
-export function LockBanner({ lock, canFinish, onFinish, onTakeOver }: LockBannerProps) {
-  const isAtRisk = lock.status === "held" && lock.error;
+export function LockBanner({ lock, isOpen, openError, canFinish, onFinish, onTakeOver }: LockBannerProps) {
+  const isAtRisk = lock.status === "held" && (lock.error || openError);
+  const tone = isAtRisk ? "at-risk" : lock.status === "held" && !isOpen ? "opening" : lock.status;
   return (
-    <div className={`banner ${isAtRisk ? "at-risk" : lock.status}`}>
-      <p role="status">{describe(lock)}</p>
+    <div className={`banner ${tone}`}>
+      <p role="status">{describe(lock, isOpen, openError)}</p>
       {lock.status === "held" && (
         <button type="button" disabled={!canFinish} onClick={onFinish}>
           {lock.waiters.length > 0 ? "Save and hand over" : "Done"}
@@ -31,11 +35,12 @@ export function LockBanner({ lock, canFinish, onFinish, onTakeOver }: LockBanner
   );
 }
 
-function describe(lock: UseLock): string {
+function describe(lock: UseLock, isOpen: boolean, openError: Error | undefined): string {
   const { holder, waiters } = lock;
   switch (lock.status) {
     case "held":
       if (lock.error) return "The connection is failing. You may soon lose your turn to edit.";
+      if (!isOpen) return openError ? `Opening failed. ${openError.message} Retrying…` : "Connecting…";
       return waiters[0] ? `You are editing. ${nameOf(waiters[0])} is waiting.` : "You are editing.";
     case "waiting":
       if (!holder || !lock.position) return "Connecting…";

@@ -7,13 +7,25 @@ import { Workspace } from "./workspace.tsx";
 const firstUser = new URLSearchParams(location.search).get("user");
 const firstSession = firstUser ? signIn(firstUser) : undefined;
 
+// The first click of a double-click can replace its button, as "Take over" replaces "Edit again". Ignore the second.
+function ignoreRepeatedClick(event: MouseEvent) {
+  if (event.detail < 2 || !(event.target as Element).closest("a, button")) return;
+  event.preventDefault();
+  event.stopPropagation();
+}
+addEventListener("click", ignoreRepeatedClick, { capture: true });
+
 function App() {
   const [session, setSession] = useState(firstSession);
+  const switchTo = (user?: string) => {
+    history.replaceState(null, "", `?${new URLSearchParams(user && { user })}${location.hash}`);
+    setSession(user ? signIn(user) : undefined);
+  };
   if (!session)
     return (
       <main className="sign-in">
         {["Ann", "Bob"].map((user) => (
-          <button key={user} type="button" onClick={() => setSession(signIn(user))}>
+          <button key={user} type="button" onClick={() => switchTo(user)}>
             Sign in as {user}
           </button>
         ))}
@@ -23,7 +35,7 @@ function App() {
   const signOut = () => {
     // If the page is offline, the leases can't be released and expire instead.
     session.client.close().catch(() => {});
-    setSession(undefined);
+    switchTo();
   };
   return (
     <LocksProvider client={session.client}>

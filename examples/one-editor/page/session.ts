@@ -57,5 +57,7 @@ function throwUnavailable(cause: unknown): never {
 }
 
 async function contentOf(response: Response) {
-  return { text: await response.text(), version: Number(response.headers.get("x-version")) };
+  // `response.text()` would drop a leading U+FEFF, so the text would differ from what was saved.
+  const text = new TextDecoder("utf-8", { ignoreBOM: true }).decode(await response.arrayBuffer());
+  return { text, version: Number(response.headers.get("x-version")) };
 }

@@ -7,6 +7,7 @@ export interface Draft {
   readonly base: string;
   /** The texts of saves that got no confirmation, oldest first. The server may have stored any of them. */
   readonly unconfirmed: readonly string[];
+  readonly lastSave?: "pending" | "failed";
 }
 
 export type Drafts = ReturnType<typeof useDrafts>;
@@ -36,6 +37,6 @@ export function afterSave(text: string) {
   return (draft: Draft | undefined): Draft | undefined => {
     if (!draft || draft.text === text) return undefined;
     const unconfirmed = draft.unconfirmed.slice(draft.unconfirmed.lastIndexOf(text) + 1);
-    return { ...draft, base: text, unconfirmed };
+    return { text: draft.text, base: text, unconfirmed };
   };
 }

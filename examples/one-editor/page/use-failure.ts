@@ -32,13 +32,13 @@ export function useFailure({ isConnected, hasDraft, hasLock }: EditorState) {
       return false;
     }
   };
-  const failure = failed && `${failed.action} failed. ${explain(failed.error, isConnected)}`;
+  const failure = failed && `${failed.action} failed.${explain(failed.error, isConnected)}`;
   return { failure, showingFailure };
 }
 
 /** After reconnecting, stop mentioning the outage but still report that the action failed. */
 const explain = (error: Error, isConnected: boolean) =>
-  isConnected && isOutage(error) ? "Try again." : error.message;
+  isConnected && isOutage(error) ? "" : ` ${error.message}`;
 
 /** Holdfast and the session's own requests both use this error code. */
 const isOutage = (error: Error) => "code" in error && error.code === "unavailable";

@@ -19,6 +19,7 @@ export function useSavedText(session: Session, id: string, lease: Lease | undefi
   const fence = lease?.fence;
   const [saved, setSaved] = useState<SavedText>();
   const [isSaving, setIsSaving] = useState(false);
+  const [openError, setOpenError] = useState<Error>();
   const mustOpen = fence !== undefined && fence !== saved?.fence;
 
   useEffect(() => {
@@ -28,7 +29,10 @@ export function useSavedText(session: Session, id: string, lease: Lease | undefi
     async function poll() {
       if (!isWanted) return;
       const request = mustOpen ? session.openText(id, fence) : session.readText(id);
-      const content = await request.catch((error) => checkLease(lease, error));
+      const content = await request.catch((error) => {
+        if (isWanted && mustOpen) setOpenError(error);
+        return checkLease(lease, error);
+      });
       if (!isWanted) return;
       setSaved(content ? { ...content, fence, isCurrent: true } : inDoubt);
       setTimeout(poll, POLL_MS);
@@ -36,6 +40,7 @@ export function useSavedText(session: Session, id: string, lease: Lease | undefi
     void poll();
     return () => {
       isWanted = false;
+      setOpenError(undefined);
     };
   }, [session, id, lease, fence, mustOpen, isSaving]);
 
@@ -64,7 +69,7 @@ export function useSavedText(session: Session, id: string, lease: Lease | undefi
     }
   }
 
-  return { saved, isOpen: fence !== undefined && !mustOpen, isSaving, write };
+  return { saved, isOpen: fence !== undefined && !mustOpen, openError, isSaving, write };
 }
 
 /** A rejection may mean that the lock is gone. Extending the lease tells `useLock` now, not at the next renewal. */

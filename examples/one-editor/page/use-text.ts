@@ -1,17 +1,18 @@
 import type { Lease } from "holdfast";
 import { useEffect } from "react";
 import type { Session } from "./session.ts";
-import { afterSave, type Drafts } from "./use-drafts.ts";
+import { afterSave, type Draft, type Drafts } from "./use-drafts.ts";
 import { useSavedText } from "./use-saved-text.ts";
 
 /** The editor's text: the draft if there is one, or the saved text. A draft lasts until saved or discarded. */
 export function useText(session: Session, drafts: Drafts, id: string, lease: Lease | undefined) {
-  const { saved, isOpen, isSaving, write } = useSavedText(session, id, lease);
+  const { saved, isOpen, openError, isSaving, write } = useSavedText(session, id, lease);
   const draft = drafts.get(id);
   const hasChanged = draft && saved && saved.text !== draft.base;
   const isOwnChange = hasChanged && draft.unconfirmed.includes(saved.text);
   const hasConflict = hasChanged && !isOwnChange && saved.text !== draft.text;
   const canSave = draft !== undefined && isOpen && !isSaving && !hasConflict;
+  const amend = (fields: Partial<Draft>) => drafts.update(id, (latest) => latest && { ...latest, ...fields });
 
   // A save can reach the server even though its response is lost.
   useEffect(() => {
@@ -20,23 +21,27 @@ export function useText(session: Session, drafts: Drafts, id: string, lease: Lea
 
   return {
     value: draft?.text ?? saved?.text ?? "",
-    label: draft ? "Not saved" : saved?.isCurrent ? "Saved" : "Checking for changes…",
+    label: isSaving ? "Saving…" : draft ? "Not saved" : saved?.isCurrent ? "Saved" : "Checking for changes…",
     /** The saved text, if someone else changed it after the draft was started. */
     conflictingText: hasConflict ? saved.text : undefined,
     hasDraft: draft !== undefined,
     isEditable: isOpen,
+    openError,
     isCurrent: saved?.isCurrent === true,
     isSaving,
     canSave,
     type: (text: string) =>
       drafts.update(id, (draft) => ({ base: saved?.text ?? "", unconfirmed: [], ...draft, text })),
-    keepMine: () => drafts.update(id, (draft) => draft && { ...draft, base: saved?.text ?? "" }),
+    keepMine: () => amend({ base: saved?.text ?? "" }),
     discard: () => drafts.update(id, () => undefined),
     async save(): Promise<void> {
       if (!canSave) return;
       const { text, unconfirmed } = draft;
-      drafts.update(id, (latest) => latest && { ...latest, unconfirmed: [...unconfirmed, text] });
-      await write(text, unconfirmed);
+      amend({ unconfirmed: [...unconfirmed, text], lastSave: "pending" });
+      await write(text, unconfirmed).catch((error) => {
+        amend({ lastSave: "failed" });
+        throw error;
+      });
       drafts.update(id, afterSave(text));
     },
   };

@@ -13,9 +13,10 @@ export function Workspace({ session, onSignOut }: { session: Session; onSignOut:
       .then(setDocuments, () => setHint("The documents could not be loaded. Reload the page."));
   }, [session]);
   const openId = useSyncExternalStore(onHashChange, () => location.hash.slice(1));
-  const open = documents.find(({ id }) => id === openId);
 
   const drafts = useDrafts();
+  // An editor stays mounted until its save ends. Unmounting releases the lock, so the server would reject the save.
+  const mounted = documents.filter(({ id }) => id === openId || drafts.get(id)?.lastSave === "pending");
   const signOut = () => {
     if (drafts.isEmpty || confirm("Sign out, and discard the text that is not saved?")) onSignOut();
   };
@@ -31,11 +32,10 @@ export function Workspace({ session, onSignOut }: { session: Session; onSignOut:
       </header>
       <DocumentList documents={documents} drafts={drafts} openId={openId} />
       <main>
-        {open ? (
-          <Editor key={open.id} {...open} session={session} drafts={drafts} />
-        ) : (
-          <p className="hint">{hint}</p>
-        )}
+        {mounted.map(({ id, title }) => (
+          <Editor key={id} id={id} title={title} session={session} drafts={drafts} isShown={id === openId} />
+        ))}
+        {!mounted.some(({ id }) => id === openId) && <p className="hint">{hint}</p>}
       </main>
     </>
   );

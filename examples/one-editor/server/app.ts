@@ -30,7 +30,8 @@ app.get("/api/documents/:id", (c) => {
 
 const NOT_HOLDER = "You no longer hold the lock of this document.";
 const openBody = z.object({ fence: z.int() });
-const saveBody = openBody.extend({ text: z.string().max(100_000), version: z.int() });
+const saveBody = openBody.extend({ text: z.string(), version: z.int() });
+const allowedText = z.string().max(100_000);
 
 app.post("/api/documents/:id/open", async (c) => {
   const document = documentsOf(c.var.user).find(({ id }) => id === c.req.param("id"));
@@ -49,6 +50,8 @@ app.put("/api/documents/:id", async (c) => {
   if (!document) return c.notFound();
   const { data } = saveBody.safeParse(await c.req.json().catch(() => undefined));
   if (!data) return c.text("Send JSON with text, version, and fence fields.", 400);
+  if (!allowedText.safeParse(data.text).success)
+    return c.text("A document can have at most 100,000 characters.", 400);
 
   const { fence } = data;
   const isHolder = await isHeldBy(locks, `document:${document.id}`, { user: c.var.user, fence });

@@ -1,4 +1,4 @@
-import type { Browser, BrowserContext, Page } from "puppeteer-core";
+import type { Browser, BrowserContext, HTTPRequest, Page } from "puppeteer-core";
 import { expect, vi } from "vitest";
 import { type AppProcess, startApp } from "../../../platforms/start-example-apps.ts";
 
@@ -51,6 +51,11 @@ export class Tab {
     return this.#waitFor(() => this.#text(`a[href="#${id}"] .badge`), text);
   }
 
+  /** The note under a document's title in the list. Pass `null` to expect none. */
+  showsNote(id: string, text: string | null): Promise<void> {
+    return this.#waitFor(() => this.#text(`a[href="#${id}"] small`), text);
+  }
+
   async showsText(suffix: string, state: "editable" | "read-only"): Promise<void> {
     const read = () => this.page.$eval("textarea", ({ value, readOnly }) => ({ value, readOnly }));
     const value = expect.stringMatching(new RegExp(`${suffix}$`));
@@ -80,6 +85,23 @@ export class Tab {
     return vi.waitFor(async () => expect(await read()).toEqual(expected), WAIT_OPTIONS);
   }
 }
+
+export const isSave = (request: HTTPRequest) => request.method() === "PUT";
+
+/** Lets a test answer the tab's requests. If `handle` returns nothing, the request goes to the server. */
+export async function intercept(page: Page, handle: (request: HTTPRequest) => Promise<unknown> | undefined) {
+  await page.setRequestInterception(true);
+  page.on("request", (request) => handle(request) ?? request.continue());
+}
+
+/** Sends a save to the server without answering the page. */
+export async function deliver(request: HTTPRequest): Promise<void> {
+  const body = (await request.fetchPostData()) ?? "";
+  const { status } = await fetch(request.url(), { method: "PUT", headers: { "x-demo-user": "Ann" }, body });
+  expect(status).toBe(204);
+}
+
+export const loseResponse = (request: HTTPRequest) => deliver(request).then(() => request.abort());
 
 /** Ann edits, Bob waits, Ann hands over and takes the document back, and closes her tab. */
 export async function runHappyPath(browser: Browser, app: AppProcess): Promise<void> {

@@ -88,7 +88,7 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
       await tab.click("Save");
       await tab.showsFailure("Saving failed. The server cannot be reached.");
       network.setOnline(true);
-      await tab.showsFailure("Saving failed. Try again.");
+      await tab.showsFailure("Saving failed.");
       expect(await tab.page.$eval("textarea", ({ value }) => value)).toMatch(/ Typed offline$/);
       expect(await tab.page.$eval("footer span", ({ textContent }) => textContent)).toBe("Not saved");
       await tab.click("Save");

@@ -1,31 +1,15 @@
 /** @module-tag nightly */
 
-import type { HTTPRequest, Page } from "puppeteer-core";
+import type { HTTPRequest } from "puppeteer-core";
 import { describe, expect, it } from "vitest";
 import { chromiumPath } from "../../../../scripts/system-packages.ts";
 import { RUNS_ALL_TESTS } from "../../../support/all-tests.ts";
-import { createUser } from "./app-driver.ts";
+import { createUser, deliver, intercept, isSave, loseResponse } from "./app-driver.ts";
 import { useEditorInChromium } from "./chromium-fixture.ts";
 
 const PROXY_PAGE = { contentType: "text/html", body: "<html><body><h1>From the proxy</h1></body></html>" };
 
-const isSave = (request: HTTPRequest) => request.method() === "PUT";
 const isRead = (request: HTTPRequest) => request.method() === "GET" && request.url().includes("/documents/");
-
-/** Lets a test answer the tab's requests. If `handle` returns nothing, the request goes to the server. */
-async function intercept(page: Page, handle: (request: HTTPRequest) => Promise<unknown> | undefined) {
-  await page.setRequestInterception(true);
-  page.on("request", (request) => handle(request) ?? request.continue());
-}
-
-/** Sends a save to the server without answering the page. */
-async function deliver(request: HTTPRequest): Promise<void> {
-  const body = (await request.fetchPostData()) ?? "";
-  const { status } = await fetch(request.url(), { method: "PUT", headers: { "x-demo-user": "Ann" }, body });
-  expect(status).toBe(204);
-}
-
-const loseResponse = (request: HTTPRequest) => deliver(request).then(() => request.abort());
 
 describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))(
   "failed saves in the example editor",
@@ -108,7 +92,7 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
         await tab.append(" Two");
         if (when === "after") {
           isOffline = false;
-          await tab.showsFailure("Saving failed. Try again.");
+          await tab.showsFailure("Saving failed.");
           expect(await tab.page.$("aside")).toBeNull();
         }
         await tab.click("Save");

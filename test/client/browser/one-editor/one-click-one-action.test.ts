@@ -1,0 +1,147 @@
+import type { HTTPRequest } from "puppeteer-core";
+import { describe, expect, it } from "vitest";
+import { chromiumPath } from "../../../../scripts/system-packages.ts";
+import { createUser, intercept, isSave, loseResponse, type Tab } from "./app-driver.ts";
+import { useEditorInChromium } from "./chromium-fixture.ts";
+
+/** Double-clicks so slowly that the second click lands on `next`. Returns the clicks that reached that button. */
+async function doubleClick(tab: Tab, label: string, next: string): Promise<string[]> {
+  await tab.click(label);
+  const button = await tab.page.waitForSelector(`button::-p-text(${next})`);
+  const clicks = await button?.evaluateHandle((button) => {
+    const clicks: string[] = [];
+    button.addEventListener("click", () => clicks.push(button.textContent));
+    return clicks;
+  });
+  await button?.hover();
+  await tab.page.mouse.down({ clickCount: 2 } as object);
+  await tab.page.mouse.up({ clickCount: 2 } as object);
+  return (await clicks?.jsonValue()) ?? [];
+}
+
+/** Clicks Save and opens another document. Returns the save, which hasn't reached the server yet. */
+async function leaveDuringSave(tab: Tab, otherId: string): Promise<HTTPRequest> {
+  const save = Promise.withResolvers<HTTPRequest>();
+  await intercept(tab.page, (request) =>
+    isSave(request) ? Promise.resolve(save.resolve(request)) : undefined,
+  );
+  await tab.click("Save");
+  await tab.page.click(`a[href="#${otherId}"]`);
+  await tab.showsBadge(otherId, "You");
+  return save.promise;
+}
+
+describe.skipIf(chromiumPath() === null && !process.env.CI)("the example editor", () => {
+  const f = useEditorInChromium();
+
+  const storedText = async (id: string) =>
+    (await fetch(`${f.app.url}/api/documents/${id}`, { headers: { "x-demo-user": "Ann" } })).text();
+  const hasFocusInText = (tab: Tab) => tab.page.$eval("textarea", (area) => area === document.activeElement);
+
+  it("ignores the second click of a double-click, which lands on the button that appears next", async () => {
+    await using ann = await createUser(f.browser, f.app, "Ann");
+    await using bob = await createUser(f.browser, f.app, "Bob");
+    const anns = await ann.open("roadmap");
+    await anns.showsText("", "editable");
+    expect(await doubleClick(anns, "Done", "Edit again")).toEqual([]);
+    await anns.showsStatus("You are reading.");
+
+    const bobs = await bob.open("roadmap");
+    await bobs.showsText("", "editable");
+    expect(await doubleClick(anns, "Edit again", "Take over")).toEqual([]);
+    await bobs.showsStatus("You are editing. Ann is waiting.");
+
+    expect(await doubleClick(anns, "Take over", "Done")).toEqual([]);
+    await bobs.showsStatus("Ann took over.");
+    await anns.showsText("", "editable");
+  });
+
+  it("keeps the lock until a slow save completes if the user opens another document", async () => {
+    await using ann = await createUser(f.browser, f.app, "Ann");
+    const tab = await ann.open("press-kit");
+    await tab.append(" One");
+    await (await leaveDuringSave(tab, "price-list")).continue();
+    await expect.poll(() => storedText("press-kit"), { timeout: 10_000 }).toMatch(/ One$/);
+    await tab.showsBadge("press-kit", null);
+    await tab.showsNote("press-kit", null);
+  });
+
+  it("says that a save failed after the user opened another document, and keeps the draft", async () => {
+    await using ann = await createUser(f.browser, f.app, "Ann");
+    const tab = await ann.open("onboarding");
+    await tab.append(" One");
+    await (await leaveDuringSave(tab, "style-guide")).abort();
+    await tab.showsNote("onboarding", "Not saved: saving failed");
+    await tab.showsBadge("onboarding", null);
+    await tab.page.click('a[href="#onboarding"]');
+    await tab.showsText(" One", "editable");
+  });
+
+  it("shows a failure to open the document until a retry succeeds", async () => {
+    await using ann = await createUser(f.browser, f.app, "Ann");
+    let isFailing = true;
+    const tab = await ann.open("meeting-notes", (page) =>
+      intercept(page, (request) =>
+        isFailing && request.url().endsWith("/open") ? request.respond({ status: 500 }) : undefined,
+      ),
+    );
+    await tab.showsStatus("Opening failed. The server cannot be reached. Retrying…");
+    expect(await tab.page.$(".banner.held")).toBeNull();
+    isFailing = false;
+    await tab.showsStatus("You are editing.");
+    await tab.showsText("Thursday.", "editable");
+  });
+
+  it("names the size limit if the text exceeds it", async () => {
+    await using ann = await createUser(f.browser, f.app, "Ann");
+    const tab = await ann.open("salaries");
+    await tab.append("");
+    await tab.page.$eval("textarea", (area) => area.select());
+    await tab.page.keyboard.sendCharacter("word ".repeat(20_000).concat("!"));
+    await tab.click("Save");
+    await tab.showsFailure("Saving failed. A document can have at most 100,000 characters.");
+    await tab.append("");
+    await tab.page.keyboard.press("Backspace");
+    await tab.click("Save");
+    await tab.showsLabel("Saved");
+  });
+
+  it("shows a save in progress, keeps the focus, and recognizes its own text if that starts with U+FEFF", async () => {
+    await using ann = await createUser(f.browser, f.app, "Ann");
+    const tab = await ann.open("terms-of-use");
+    await tab.append("");
+    await tab.page.$eval("textarea", (area) => area.select());
+    await tab.page.keyboard.sendCharacter("\uFEFFPasted");
+    const seen = Promise.withResolvers<void>();
+    await intercept(tab.page, (request) =>
+      isSave(request) ? seen.promise.then(() => loseResponse(request)) : undefined,
+    );
+    await tab.click("Save");
+    await tab.showsLabel("Saving…");
+    expect(await hasFocusInText(tab)).toBe(true);
+    seen.resolve();
+    await tab.showsLabel("Saved");
+  });
+
+  it("stays signed in as the latest user after a reload", async () => {
+    await using ann = await createUser(f.browser, f.app, "Ann");
+    const tab = await ann.open();
+    await tab.click("Sign out");
+    await tab.click("Sign in as Bob");
+    await tab.page.reload();
+    const header = await tab.page.waitForSelector("header p");
+    expect(await header?.evaluate(({ textContent }) => textContent)).toBe("Signed in as Bob");
+  });
+
+  it("fits a long name in the sidebar and the page", async () => {
+    await using first = await createUser(f.browser, f.app, "W".repeat(80));
+    await using bob = await createUser(f.browser, f.app, "Bob");
+    await (await first.open("release-notes")).showsText("", "editable");
+    const tab = await bob.open("release-notes");
+    await tab.showsBadge("release-notes", `${"W".repeat(80)} · 1 waiting`);
+    const overflows = await tab.page.$$eval("nav, html", (all) =>
+      all.map((it) => it.scrollWidth - it.clientWidth),
+    );
+    expect(overflows).toEqual([0, 0]);
+  });
+});
