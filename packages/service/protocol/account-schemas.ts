@@ -57,7 +57,7 @@ export const createKeyBody = z
     prefixes: permissionFields.prefixes.default([""]),
     expiresAt: timestampSchema.optional(),
   })
-  .openapi("CreateKey");
+  .openapi("CreateKey", { example: { label: "Status page", scopes: ["locks:read"] } });
 
 /** Schema for an API key's details, excluding its secret. */
 export const keyInfo = z
@@ -106,7 +106,10 @@ export const keysQuery = z.strictObject({
   limit: integerQueryParam({ min: 1, max: 1000 }).default(1000),
 });
 
-export const keyIdSchema = z.string().regex(/^[0-9A-Za-z]{12}$/, "must be a key ID (12 letters and digits)");
+export const keyIdSchema = z
+  .string()
+  .regex(/^[0-9A-Za-z]{12}$/, "must be a key ID (12 letters and digits)")
+  .openapi({ example: "4kTq8sYc1LzR" });
 
 /** Response schema for the caller's identity and permissions. */
 export const me = z

@@ -37,11 +37,15 @@ export const lockName = nameStringSchema
 /** Schema for a lock name prefix. */
 export const prefix = nameStringSchema.describe("A lock name prefix.");
 
+export const EXAMPLE_FENCE = 1_795_256_582_079_548;
+/** Both fields come from the lease. A lease that was acquired with an attempt ID can't be found without it. */
+export const EXAMPLE_CLAIM = { owner: "Vm3kXq0T8sYc1LzRaP5d_w", attemptId: "b7Hn2Wc9RfJx4QeUy6Zt1g" };
+
 /** Schema for an owner token or attempt ID. */
 export const token = z
   .string()
   .regex(TOKEN_PATTERN, "must be 8 to 128 characters from the set [A-Za-z0-9_.:-]")
-  .openapi({ example: "Vm3kXq0T8sYc1LzRaP5d_w" });
+  .openapi({ example: EXAMPLE_CLAIM.owner });
 
 export const within = ({ min, max }: Range) => z.int().min(min).max(max);
 /** An integer in a query string. Piping to `within` would validate it too, but OpenAPI would call it a `number`. */
@@ -51,7 +55,7 @@ export const zero = z.literal(0).openapi({ type: "integer", enum: [0] });
 
 export const ttlMs = within(LIMITS.ttlMs);
 export const DEFAULT_TTL_MS = 30_000;
-export const fence = z.int().min(1).openapi({ example: 1_795_256_582_079_548 });
+export const fence = z.int().min(1).openapi({ example: EXAMPLE_FENCE });
 /**
  * Builds the schema for a page cursor. A cursor is a 64-bit number whose prefix matches the regex `prefixPattern`. If
  * the regex `alternativePattern` is given, a cursor can match that instead.

@@ -1,6 +1,14 @@
 import { TASK_LIMITS as LIMITS } from "@holdfast/sdk/cron";
 import { z } from "@hono/zod-openapi";
-import { durationMsSchema, metadata, timestampSchema, token, within, zero } from "./common-schemas.ts";
+import {
+  durationMsSchema,
+  EXAMPLE_FENCE,
+  metadata,
+  timestampSchema,
+  token,
+  within,
+  zero,
+} from "./common-schemas.ts";
 
 /** Request bodies for the `holdfast/cron` commands, covering job occurrences and `once` keys. */
 
@@ -13,9 +21,11 @@ const occurrence = boundedString(LIMITS.occurrenceLength).openapi({
   description: "The run's scheduled time in ISO 8601 format, or the ID that the scheduler gave it.",
   example: "2026-11-21T02:00:00.000Z",
 });
+const onceKey = boundedString(LIMITS.keyLength).openapi({ example: "welcome-email:42" });
+const EXAMPLE_TASK = { job: "nightly", occurrence: "2026-11-21T02:00:00.000Z" };
 const task = z
-  .union([z.strictObject({ job, occurrence }), z.strictObject({ once: boundedString(LIMITS.keyLength) })])
-  .openapi("Task");
+  .union([z.strictObject({ job, occurrence }), z.strictObject({ once: onceKey })])
+  .openapi("Task", { example: EXAMPLE_TASK });
 
 const attemptFields = {
   task,
@@ -30,6 +40,16 @@ const attemptFields = {
   keepForMs: within(LIMITS.keepForMs),
   host: boundedString(LIMITS.hostLength).nullable(),
   metadata: metadata.nullable(),
+};
+
+const EXAMPLE_ATTEMPT = {
+  task: EXAMPLE_TASK,
+  fence: EXAMPLE_FENCE,
+  round: 1,
+  lockAtMostForMs: 60_000,
+  keepForMs: 86_400_000,
+  host: "web-1",
+  metadata: null,
 };
 
 export const beginBody = z
@@ -53,7 +73,21 @@ export const beginBody = z
     held: z.boolean(),
     ends: z.strictObject({ running: z.boolean(), busy: z.boolean() }),
   })
-  .openapi("BeginTask");
+  .openapi("BeginTask", {
+    example: {
+      ...EXAMPLE_ATTEMPT,
+      lock: "job",
+      attempts: 3,
+      lockAtLeastForMs: 0,
+      scheduledAt: null,
+      schedule: null,
+      timeZone: null,
+      fingerprint: "",
+      id: "k5Dp8Ls2XvNq7GaEo3Mi9w",
+      held: false,
+      ends: { running: true, busy: true },
+    },
+  });
 
 export const serverTimeField = { now: timestampSchema.describe("The database server's current time.") };
 const result = z.string().nullable().describe("The JSON-encoded result.");
@@ -129,7 +163,9 @@ export const finishBody = z
     path: ["keepForMs"],
     message: "can be 0 only for a successful once() call",
   })
-  .openapi("FinishTask");
+  .openapi("FinishTask", {
+    example: { ...EXAMPLE_ATTEMPT, state: "succeeded", result: null, remembered: true, error: null },
+  });
 
 export const finishResponse = z
   .object({ state: z.enum(["recorded", "stale"]), ...serverTimeField })
@@ -137,7 +173,7 @@ export const finishResponse = z
 
 export const forgetBody = z
   .strictObject({
-    once: boundedString(LIMITS.keyLength),
+    once: onceKey,
     id: token.describe("A unique ID for this call. Reuse it when retrying."),
     fence: z
       .int()

@@ -4,6 +4,8 @@ import { z } from "@hono/zod-openapi";
 import {
   DEFAULT_TTL_MS,
   durationMsSchema,
+  EXAMPLE_CLAIM,
+  EXAMPLE_FENCE,
   fence,
   LIMITS,
   leaseMode,
@@ -28,7 +30,11 @@ const waitTimeFields = {
 /** Identifies a lease so the service doesn't have to look it up. */
 const leaseIdFields = {
   owner: token,
-  attemptId: token.optional().describe("Required if the lease was acquired with an attempt ID."),
+  attemptId: token
+    .optional()
+    .describe(
+      "The lease's `attemptId`. Required if the lease was acquired with an attempt ID or an Idempotency-Key.",
+    ),
 };
 
 export const extendBody = z
@@ -49,7 +55,7 @@ export const extendBody = z
       ),
     ...waitTimeFields,
   })
-  .openapi("Extend", { example: { owner: "Vm3kXq0T8sYc1LzRaP5d_w", ttlMs: 60_000 } });
+  .openapi("Extend", { example: { ...EXAMPLE_CLAIM, ttlMs: 60_000 } });
 
 export const releaseBody = z
   .strictObject({
@@ -64,7 +70,7 @@ export const releaseBody = z
       ),
     ...waitTimeFields,
   })
-  .openapi("Release", { example: { owner: "Vm3kXq0T8sYc1LzRaP5d_w", fence: 1_795_256_582_079_548 } });
+  .openapi("Release", { example: { ...EXAMPLE_CLAIM, fence: EXAMPLE_FENCE } });
 
 export const releaseResponse = z.object({ outcome: releaseOutcome }).openapi("Released");
 
@@ -76,13 +82,13 @@ export const convertModeBody = z
     ),
     mode: leaseMode.describe("The new mode."),
   })
-  .openapi("Convert");
+  .openapi("Convert", { example: { ...EXAMPLE_CLAIM, fence: EXAMPLE_FENCE, mode: "exclusive" } });
 
 export const convertModeResponse = z.object({ fence, remainingMs: durationMsSchema }).openapi("Converted");
 
 export const resizeBody = z
   .strictObject({ permits: within(LIMITS.permits), attemptId: token.optional() })
-  .openapi("Resize");
+  .openapi("Resize", { example: { permits: 5 } });
 
 const leaseArraySchema = <T extends z.ZodType>(leaseSchema: T) =>
   z.array(leaseSchema).min(LIMITS.names.min).max(LIMITS.names.max);
@@ -122,7 +128,11 @@ export const extendAllBody = z
       z.strictObject({ name: lockName, owner: token, attemptId: token, ttlMs, minFence, ...waitTimeFields }),
     ),
   })
-  .openapi("ExtendAll");
+  .openapi("ExtendAll", {
+    example: {
+      leases: ["account:1", "account:2"].map((name) => ({ name, ...EXAMPLE_CLAIM, ttlMs: 60_000 })),
+    },
+  });
 
 export const extendAllResponse = z
   .object({
@@ -138,7 +148,12 @@ export const releaseAllBody = z
     leases: leaseArraySchema(z.strictObject({ name: lockName, fence })),
     ...waitTimeFields,
   })
-  .openapi("ReleaseAll");
+  .openapi("ReleaseAll", {
+    example: {
+      ...EXAMPLE_CLAIM,
+      leases: ["account:1", "account:2"].map((name) => ({ name, fence: EXAMPLE_FENCE })),
+    },
+  });
 
 export const countDownBody = z
   .strictObject({

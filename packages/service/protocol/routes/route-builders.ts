@@ -33,15 +33,17 @@ export function defineRoute<
   });
 }
 
-export const lockNamePathParams = z.object({
-  name: lockName.openapi({ param: { name: "name", in: "path" } }),
-});
+/** A name belongs to one kind of lock, so each kind needs its own example. */
+export const namePathParams = (example: string) =>
+  z.object({ name: lockName.openapi({ param: { name: "name", in: "path" }, example }) });
+export const lockNamePathParams = namePathParams("invoice:42");
 export const jsonResponse = <T extends z.ZodType>(schema: T, description: string) => ({
   description,
   content: { "application/json": { schema } },
 });
-export const jsonBody = <T extends z.ZodType>(schema: T) => ({
-  content: { "application/json": { schema } },
+/** @param example - Replaces the schema's example, if that doesn't suit this route. */
+export const jsonBody = <T extends z.ZodType>(schema: T, example?: object) => ({
+  content: { "application/json": { schema, ...(example && { example }) } },
   required: true as const,
 });
 export const streamResponse = (description: string) => ({
