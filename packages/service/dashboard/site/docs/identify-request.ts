@@ -9,9 +9,23 @@ export interface ExplorerRequest {
   body: string | null;
 }
 
+export interface TrackedRequest extends UnseenRequest {
+  /** Tells the user what a withdrawal can't undo. */
+  readonly warning?: string;
+}
+
+const CHOSEN_OWNER_WARNING = "If the lock was already acquired, it's still held. Release it with your owner.";
+
+const ACQUIRE_OPERATIONS = ["acquireLock", "acquireLocks"];
+
+/** Whether the response has a lease's owner or an API key, which may be the only copy. */
+export function returnsSecret({ operationId }: Operation): boolean {
+  return ACQUIRE_OPERATIONS.includes(operationId) || operationId === "createKey";
+}
+
 /**
- * Adds an ID to an acquire or admin request, unless the user chose one. The browser may resend the request automatically,
- * and the service may not notice that Stop closed the connection.
+ * Adds an ID to a request that must not act twice, unless the user chose one. The browser may resend the request
+ * automatically, and the service may not notice that Stop closed the connection.
  *
  * @returns How to withdraw the request, if it acquires a lock or creates a key.
  */
@@ -19,25 +33,36 @@ export function identifyRequest(
   { operationId, security = [] }: Operation,
   request: ExplorerRequest,
   key: string,
-): UnseenRequest | undefined {
-  const { path, headers } = request;
+): TrackedRequest | undefined {
+  const { headers } = request;
+  const api = new Api({ key, tenant: headers.get("holdfast-tenant") ?? "" }, () => {});
+  if (ACQUIRE_OPERATIONS.includes(operationId)) return identifyAcquire(api, request);
   if (headers.has("idempotency-key")) return undefined;
   const id = newRequestId();
-  const api = new Api({ key, tenant: headers.get("holdfast-tenant") ?? "" }, () => {});
-  if (operationId === "acquireLock" || operationId === "acquireLocks") {
-    const fields = parseObject(request.body);
-    if (fields === undefined || "owner" in fields || "attemptId" in fields) return undefined;
-    // The owner doubles as the attempt ID, so it's still all that the user needs to release the lease.
-    const body = { ...fields, owner: id };
-    request.body = JSON.stringify(body);
-    return trackUnseenRequest(api, id, path.replace(/acquire$/, "withdraw"), body);
-  }
-  if (security.some(({ key: scopes }) => scopes?.includes("locks:admin"))) headers.set("idempotency-key", id);
+  const isAdmin = security.some(({ key: scopes }) => scopes?.includes("locks:admin"));
+  if (isAdmin || operationId === "countDownLatch") headers.set("idempotency-key", id);
   return operationId === "createKey" ? trackUnseenRequest(api, id, "/v1/keys/withdraw") : undefined;
 }
 
+/**
+ * A withdrawal ends the attempt's wait whichever owner it names, but ends a lease only if it names that lease's owner.
+ * Each Send has its own, so that withdrawing it spares the lease of an earlier request with the same attempt ID.
+ */
+function identifyAcquire(api: Api, request: ExplorerRequest): TrackedRequest | undefined {
+  const fields = parseObject(request.body);
+  if (fields === undefined) return undefined;
+  const owner = newRequestId();
+  // An `inQueue` request needs the user's own owner. With a new one, each poll would join the queue again.
+  if (!("inQueue" in fields)) request.body = JSON.stringify({ owner, ...fields });
+  // As in the service, the owner doubles as the attempt ID if there's no other.
+  const attemptId = fields.attemptId ?? request.headers.get("idempotency-key") ?? fields.owner ?? owner;
+  const path = request.path.replace(/acquire$/, "withdraw");
+  const unseenRequest = trackUnseenRequest(api, String(attemptId), path, { ...fields, owner });
+  return "owner" in fields ? { ...unseenRequest, warning: CHOSEN_OWNER_WARNING } : unseenRequest;
+}
+
 /** Anything else is sent as typed, so that the service explains what's wrong with it. */
-function parseObject(text: string | null): object | undefined {
+function parseObject(text: string | null): Record<string, unknown> | undefined {
   try {
     const value = JSON.parse(text || "{}");
     return value?.constructor === Object ? value : undefined;

@@ -32,7 +32,7 @@ interface OpenApiReference {
   readonly $ref: string;
 }
 
-type MediaTypeMap = Readonly<Record<string, { readonly schema: Schema }>>;
+type MediaTypeMap = Readonly<Record<string, { readonly schema: Schema; readonly example?: unknown }>>;
 
 export interface Schema {
   readonly $ref?: string;

@@ -1,6 +1,11 @@
 import { signal, useSignal } from "@preact/signals";
-import type { UnseenRequest } from "../api/unseen-request.ts";
-import { type ExplorerRequest, identifyRequest } from "./identify-request.ts";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import {
+  type ExplorerRequest,
+  identifyRequest,
+  returnsSecret,
+  type TrackedRequest,
+} from "./identify-request.ts";
 import {
   createExample,
   DescriptionText,
@@ -15,8 +20,9 @@ export const apiKey = signal("");
 
 export function TryItForm({ api, method, path, operation }: OperationProps) {
   const responseText = useSignal("");
-  /** Stays visible if a later request fails, because it may be the only copy of a lease's owner or a key. */
-  const lastSuccessText = useSignal("");
+  /** The responses with a lease or key, newest first. They stay visible so that the user can release or revoke each. */
+  const keptResponses = useSignal<readonly string[]>([]);
+  const isStream = useSignal(false);
   const activeRequestController = useSignal<AbortController | undefined>(undefined);
   const parameters = (operation.parameters ?? []).map((parameterOrRef) =>
     resolveRef<Parameter>(api, parameterOrRef),
@@ -29,7 +35,7 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
     const controller = new AbortController();
     activeRequestController.value = controller;
     responseText.value = "";
-    let unseenRequest: UnseenRequest | undefined;
+    let unseenRequest: TrackedRequest | undefined;
     try {
       const request = buildRequest(path, parameters, new FormData(event.currentTarget as HTMLFormElement));
       unseenRequest = identifyRequest(operation, request, apiKey.value);
@@ -39,17 +45,19 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
       const { headers, body } = request;
       const response = await fetch(url, { method, headers, body, signal: controller.signal });
       responseText.value = `HTTP ${response.status}\n\n`;
+      isStream.value = response.headers.get("content-type")?.startsWith("text/event-stream") === true;
       const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
       for (let chunk = await reader?.read(); chunk?.value; chunk = await reader?.read())
         responseText.value += chunk.value;
       responseText.value = prettyPrintResponse(responseText.value);
-      if (response.ok) lastSuccessText.value = responseText.value;
+      if (response.ok && returnsSecret(operation))
+        keptResponses.value = [...new Set([responseText.value, ...keptResponses.value])];
       if (response.status < 500) unseenRequest?.keep();
     } catch (error) {
       const outcome = controller.signal.aborted
         ? "Stopped."
         : `The request failed: ${(error as Error).message}`;
-      responseText.value = `${responseText.value}\n${outcome}`.trim();
+      responseText.value = `${responseText.value}\n${outcome}\n${unseenRequest?.warning ?? ""}`.trim();
     } finally {
       unseenRequest?.withdraw();
       activeRequestController.value = undefined;
@@ -57,8 +65,7 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
   }
 
   const isSending = activeRequestController.value !== undefined;
-  const showsLastSuccess =
-    !isSending && lastSuccessText.value !== responseText.value && lastSuccessText.value !== "";
+  const earlierResponses = keptResponses.value.filter((text) => text !== responseText.value);
   return (
     <form class="try" onSubmit={sendRequest}>
       {parameters.map(({ name, in: location, required, schema, description }) => (
@@ -83,7 +90,11 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
           <textarea
             name="body"
             rows={6}
-            defaultValue={JSON.stringify(createExample(api, bodyContent.schema) ?? {}, null, 2)}
+            defaultValue={JSON.stringify(
+              bodyContent.example ?? createExample(api, bodyContent.schema) ?? {},
+              null,
+              2,
+            )}
           />
         </label>
       )}
@@ -96,16 +107,25 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
           Stop
         </button>
       </div>
-      {responseText.value && <ResponseText text={responseText.value} />}
-      {showsLastSuccess && <ResponseText text={`Last successful response: ${lastSuccessText.value}`} />}
+      {responseText.value && <ResponseText text={responseText.value} followsEnd={isStream.value} />}
+      {earlierResponses.map((text) => (
+        <ResponseText key={text} text={`Earlier response: ${text}`} />
+      ))}
     </form>
   );
 }
 
-function ResponseText({ text }: { text: string }) {
+function ResponseText({ text, followsEnd = false }: { text: string; followsEnd?: boolean }) {
+  const ref = useRef<HTMLPreElement>(null);
+  // Measure before the new text is added. A user who has scrolled up stays there.
+  const box = ref.current;
+  const wasAtEnd = !box || box.scrollHeight - box.scrollTop - box.clientHeight < 2;
+  useLayoutEffect(() => {
+    if (followsEnd && wasAtEnd) ref.current?.scrollTo(0, ref.current.scrollHeight);
+  });
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be reachable by keyboard.
-    <pre tabIndex={0} aria-live="polite">
+    <pre ref={ref} tabIndex={0} aria-live="polite">
       {text}
     </pre>
   );
