@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import type { Cron } from "../../packages/sdk/cron/index.ts";
 import { jobKeys } from "../../packages/sdk/runs/commands/redis-key-names.ts";
 import { onRealEngine } from "../support/fixture.ts";
-import { cronClient } from "./client-helpers.ts";
+import { cronClient, startRun } from "./client-helpers.ts";
 
 const MINUTE_MS = 60_000;
 const RUNS_PER_TRIM = 15;
@@ -30,7 +30,7 @@ onRealEngine("the database cost of a cron job with a full history", (f) => {
     await f.gateway.command("ZADD", order, ...ids.flatMap((id) => ["1", id]));
     await f.gateway.command("HSET", runs, ...ids.flatMap((id) => [id, "skipped:running 1 0 1 1 - {}"]));
     await again();
-    return { next, again, record, order, runs };
+    return { job, next, again, record, order, runs };
   }
 
   it.each([{ schedule: "* * * * *" }, {}])(
@@ -41,6 +41,24 @@ onRealEngine("the database cost of a cron job with a full history", (f) => {
       expect(requests).toBe(2);
       expect(billedCommands).toBeLessThanOrEqual(25);
       expect(await costOf(again)).toEqual({ requests: 1, billedCommands: 13 });
+    },
+  );
+
+  it.each(["skip", "allow"] as const)(
+    "a duplicate during the run costs 1 request and at most 14 billed commands, and is recorded (overlap: %s)",
+    async (overlap) => {
+      const { cron } = cronClient(f);
+      const options = { job: (await fullJob(cron)).job, occurrence: "long", overlap };
+      const run = await startRun(cron, options);
+      const { requests, billedCommands } = await costOf(() => cron.run(options, () => expect.unreachable()));
+      expect(requests).toBe(1);
+      expect(billedCommands).toBeLessThanOrEqual(14);
+      const history = await cron.history(options.job);
+      expect(history.filter(({ occurrence, why }) => occurrence === "long" && why)).toMatchObject([
+        { why: "running" },
+      ]);
+      run.end();
+      await run.outcome;
     },
   );
 

@@ -1,6 +1,7 @@
-import { decodeList } from "../../core/commands/decode-replies.ts";
+import { decodeList, decodeMetadata } from "../../core/commands/decode-replies.ts";
 import type { Reply } from "../../core/index.ts";
-import { decodeBegin } from "../../runs/commands/decode-replies.ts";
+import { decodeBegin, isJobUnlisted } from "../../runs/commands/decode-replies.ts";
+import type { DeliveryStartReply } from "../../runs/commands/piggyback-job-commands.ts";
 import type { BeginReply } from "../../runs/commands/task-commands.ts";
 
 /** Decodes the reply of `begin.lua`, where `succeeded` and `running` end with that run's details. */
@@ -14,4 +15,15 @@ export function decodeJobBegin(reply: Reply): BeginReply {
     // The details are empty if the run is no longer in the history.
     return beginReply;
   }
+}
+
+/** Decodes the job's part of the reply of `acquire-and-begin-job.lua`. */
+export function decodeDeliveryStart(reply: Reply): DeliveryStartReply {
+  const [state, , , fence, metadata] = decodeList(reply);
+  return {
+    ...decodeJobBegin(reply),
+    ...(isJobUnlisted(reply) && { isUnlisted: true }),
+    ...(state === "running" &&
+      metadata !== undefined && { holder: { fence: Number(fence), metadata: decodeMetadata(metadata) } }),
+  };
 }

@@ -7,6 +7,7 @@ import {
 } from "../../runs/attempt/send-begin-requests.ts";
 import type { TaskPlan } from "../../runs/attempt/task-plan.ts";
 import type { RunsClientContext } from "../../runs/client-context.ts";
+import type { DeliveryStartReply } from "../../runs/commands/piggyback-job-commands.ts";
 import type { CronCommands } from "../../runs/commands/task-commands.ts";
 
 export interface TryLockResult {
@@ -18,7 +19,7 @@ export interface TryLockResult {
 
 export interface JobRequests extends StartRequests {
   /** Returns the reason there's nothing to do, or tries to acquire the lock. */
-  arrive(isLastTry: boolean): Promise<StartRejection | TryLockResult>;
+  arrive(isLastTry: boolean): Promise<(StartRejection & Pick<DeliveryStartReply, "holder">) | TryLockResult>;
   tryLock(): Promise<TryLockResult>;
 }
 

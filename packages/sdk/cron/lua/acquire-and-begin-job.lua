@@ -7,6 +7,8 @@
 --       25       "1" if the call would queue for the lock
 -- reply {{"skipped"}, begin.lua's reply}: the lock wasn't needed
 --       | {acquire.lua's reply, begin.lua's reply (under the lease, if granted)}
+--       | {acquire.lua's reply, {"running", now, latest end time, the holder's fencing token, its metadata,
+--       details}}: the occurrence's attempt holds the lock, and the call ends here
 --       | a rejection of the lock name, as in acquire.lua
 --
 -- Acquire and begin share a script to save round trips and read the records only once. If it's interrupted
@@ -16,6 +18,8 @@ local AcquireWith = require('locks.acquire-with-piggyback')
 local Begin = require('jobs.begin-attempt')
 local Calls = require('jobs.recent-start-calls')
 local Clock = require('locks.server-clock')
+local Lock = require('locks.lock')
+local Record = require('locks.lock-record')
 
 local args = Begin.decode_args(unpack(ARGV, 6))
 local would_queue = ARGV[25] == '1'
@@ -44,10 +48,23 @@ end
 local early_reply = precheck()
 if early_reply[1] ~= 'running' and early_reply[1] ~= 'busy' then return { { 'skipped' }, early_reply } end
 
-local function reply_if_busy()
-  return early_reply
-end
-
 local reply = AcquireWith.fast(begin)
 if reply then return reply end
+
+-- The fast path has already read the lock, so this costs no command.
+local lock_text = Lock.peek()
+
+-- If the running attempt still has its lease, a call that won't wait needs no further request. The client
+-- uses the holder to tell whether the run is overdue.
+local function reply_if_busy()
+  if early_reply[1] ~= 'running' or not args.final_if_running or not lock_text then return early_reply end
+  local record = Record.decode(lock_text)
+  local holder = record and record.holders[1]
+  if not holder or holder.fence ~= call.task.fence or holder.expires_at <= Clock.now() then
+    return early_reply
+  end
+  local state, now, deadline, details = unpack(Begin.reply(call))
+  return { state, now, deadline, holder.fence, holder.metadata, details }
+end
+
 return AcquireWith.general(begin, reply_if_busy)

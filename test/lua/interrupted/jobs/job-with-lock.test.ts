@@ -6,7 +6,7 @@ import {
   withdrawJobStartScript,
 } from "../../../../packages/sdk/cron/commands/scripts.generated.ts";
 import type { Run } from "../../../../packages/sdk/cron/index.ts";
-import { cronClient, isBeginRequest, runsScript, throwing } from "../../../cron/client-helpers.ts";
+import { cronClient, isBeginRequest, runsScript, startRun, throwing } from "../../../cron/client-helpers.ts";
 import { onRealEngine } from "../../../support/fixture.ts";
 
 const occurrence = "first";
@@ -92,6 +92,18 @@ onRealEngine("a combined lock and cron job script interrupted at any command", (
         const states = (await cron.history(job)).map(({ state }) => state);
         expect(states.filter((state) => state === "succeeded" || state === "running")).toEqual(["succeeded"]);
       }));
+  });
+
+  it("retrying the script lists a duplicate of a running attempt once", async () => {
+    const { cron } = await warmClient();
+    await atEachPoint(acquireAndBeginJobScript, async (job, stop) => {
+      const run = await startRun(cron, { job, occurrence });
+      stop();
+      expect(await cron.run({ job, occurrence }, describeRun)).toMatchObject({ why: "running" });
+      expect((await cron.history(job)).map(({ state }) => state).sort()).toEqual(["running", "skipped"]);
+      run.end();
+      await run.outcome;
+    });
   });
 
   it.each(ATTEMPTS)(
