@@ -115,7 +115,7 @@ function Watchers.notify(lock)
   -- If the caller is the first waiter, it's alive and needs no backup. The reply tells it when to poll.
   if Lock.is_caller(lock, record.first) then return end
   if lock.is_unfinished or has_outlook_changed(lock) or is_caller_stuck(lock) then
-    local is_received = Notifications.tell_to_poll(record.first, Holders.free_in(lock))
+    local is_received = Notifications.tell_to_poll(record.first, Holders.free_in(lock), lock.turn_ms)
     local may_be_dead = not is_received or record.roll_call_since > 0
     if may_be_dead then return notify_backup(lock) end
   end

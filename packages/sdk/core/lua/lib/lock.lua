@@ -98,6 +98,8 @@ function Lock.from_text(keys, text)
     caller_position = nil,
     -- Whether a limit was reached (script-work-limits.lua).
     is_unfinished = false,
+    -- For a release, how long the lease was held, if known (release.lua).
+    turn_ms = nil,
 
     -- The remaining fields track what to delete and publish after saving the record.
 

@@ -1,4 +1,5 @@
 -- Releases a lease for its owner and hands the lock over to its waiters.
+local Clock = require('locks.server-clock')
 local Commit = require('locks.commit')
 local Handover = require('locks.handover')
 local Holders = require('locks.holders')
@@ -29,6 +30,18 @@ function Release.was_released(lock, lease)
   end)
 end
 
+-- Estimates the time since a mutex's holder confirmed, so that a waiter can time an early poll
+-- (queue/early-poll.ts). Holders don't store their TTL, so this assumes it's the first waiter's. Returns nil
+-- if the result doesn't fit the time since the grant, as after a renewal or with a different TTL. A
+-- confirmation takes about one round trip and a turn at least one, so a turn is normally half of that time or
+-- more. The check allows a third.
+local function estimate_turn_ms(record, holder)
+  local turn_ms = Clock.now() - (holder.expires_at - record.first.ttl_ms)
+  local granted_ago = Holders.last_granted_ago(record)
+  if turn_ms <= granted_ago and granted_ago < 3 * turn_ms then return turn_ms end
+  return nil
+end
+
 -- Releases `lease` ({ attempt, owner, fence }) and commits the change. Returns whether the lease was
 -- released, now or by an earlier execution. A lease that has expired is released normally if no script has
 -- noticed the expiry yet.
@@ -39,6 +52,7 @@ function Release.run(lock, lease)
   if is_held then Holders.release(lock, holder) end
 
   if lock.record.first then
+    if is_held and lock.record.kind == 'mutex' then lock.turn_ms = estimate_turn_ms(lock.record, holder) end
     -- Hand the lock over. Retries do this too, in case the first execution left waiters unserved
     -- (script-work-limits.lua).
     Handover.catch_up(lock)

@@ -2,6 +2,7 @@
 --
 --   granted nonce fence time ms   the lock is reserved for the waiter for `ms`, starting at `time`
 --   first nonce ms                poll in `ms` milliseconds
+--   first nonce ms turn t         the same, after the release of a mutex that was held for about `t` ms
 --   first nonce ms deputy         the same, for a backup waiter (lease-expiry-watchers.lua)
 --
 -- Waiters also poll, so a lost message usually only adds latency. At worst, the waiter misses its reservation
@@ -38,9 +39,10 @@ end
 
 -- Returns false if no one received the message. A waiter with no channel polls frequently anyway, so it's
 -- treated as notified.
-function Notifications.tell_to_poll(waiter, in_ms)
+function Notifications.tell_to_poll(waiter, in_ms, turn_ms)
   if not waiter.channel then return true end
-  return Notifications.publish(waiter.channel, poll_message(waiter, in_ms))
+  local hint = turn_ms and ' turn ' .. Form.digits(turn_ms) or ''
+  return Notifications.publish(waiter.channel, poll_message(waiter, in_ms) .. hint)
 end
 
 function Notifications.tell_backup_to_poll(waiter, in_ms)
