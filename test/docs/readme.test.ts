@@ -18,13 +18,14 @@ it("the README's comparison table matches the figures in benchmarks.md", () => {
     .split("\n")
     .map((row) => figuresOf(row).flat())
     .filter((figures) => figures.length > 0);
-  const busy = measured("RTT 50 ms", "update, 20 callers");
+  const busy = measured("RTT 50 ms", "update, 20 callers (per update)");
   const sizes = ["holdfast (all lock types)", "@upstash/lock"].flatMap((row) =>
     measured("bench: size", row).flat(),
   );
   const expected = [
     busy.map(([, requests = 0]) => Math.round(requests)),
     busy.map(([roundTrips]) => roundTrips),
+    measured("RTT 50 ms", "update, 20 callers, uneven work").map(([roundTrips]) => roundTrips),
     measured("RTT 50 ms", "uncontended lock").map(([, , billed]) => billed),
     sizes.map((bytes) => Math.round(bytes / 1000)),
   ];

@@ -1,4 +1,5 @@
 import { setTimeout as sleep } from "node:timers/promises";
+import { createRandom } from "../../../packages/dev/testing/seeded-random.ts";
 import { type Bench, beginMeasurement, newName, type Row } from "../benchmark-runner.ts";
 import { formatCell, formatSection, pivotTable } from "../result-tables.ts";
 import type { Network } from "../start-simulated-network.ts";
@@ -19,7 +20,7 @@ interface Scenario {
   /** Runs before the meter starts. */
   prepare?(worker: EdgeWorker, name: string): Promise<unknown>;
   /** Takes one sample and returns the caller's latency in milliseconds. */
-  run(worker: EdgeWorker, name: string, network: Network): Promise<number>;
+  run(worker: EdgeWorker, name: string, network: Network, rttMs: number): Promise<number>;
 }
 
 function singleCall(operation: Operation): Scenario["run"] {
@@ -34,19 +35,24 @@ const runConcurrently = (count: number, call: () => Promise<Timing>) =>
 const lastResponseAt = (timings: readonly Timing[]) =>
   Math.max(...timings.map(({ answeredAt }) => answeredAt));
 
+/** Each update works for a random time of up to `maxWorkRoundTrips`. Every sample and library gets the same times. */
+function concurrentUpdates(maxWorkRoundTrips: number): Scenario["run"] {
+  return async (worker, key, network, rttMs) => {
+    const random = createRandom(1, "work");
+    const timings = await runConcurrently(UPDATERS, () =>
+      worker.call("update", key, Math.round(random.between(0, maxWorkRoundTrips * rttMs))),
+    );
+    const value = await network.call("command", "GET", key);
+    if (value !== String(UPDATERS)) throw new Error(`${UPDATERS} increments gave ${value}`);
+    return (lastResponseAt(timings) - Math.min(...timings.map(({ startedAt }) => startedAt))) / UPDATERS;
+  };
+}
+
 const SCENARIOS: readonly Scenario[] = [
   { title: "uncontended lock", run: singleCall("locked") },
   { title: "update, 1 caller", run: singleCall("update") },
-  {
-    title: `update, ${UPDATERS} callers (per update)`,
-    calls: UPDATERS,
-    async run(worker, key, network) {
-      const timings = await runConcurrently(UPDATERS, () => worker.call("update", key));
-      const value = await network.call("command", "GET", key);
-      if (value !== String(UPDATERS)) throw new Error(`${UPDATERS} increments gave ${value}`);
-      return (lastResponseAt(timings) - Math.min(...timings.map(({ startedAt }) => startedAt))) / UPDATERS;
-    },
-  },
+  { title: `update, ${UPDATERS} callers (per update)`, calls: UPDATERS, run: concurrentUpdates(0) },
+  { title: `update, ${UPDATERS} callers, uneven work`, calls: UPDATERS, run: concurrentUpdates(1) },
   { title: "once, first call", run: singleCall("once") },
   {
     title: "once, duplicate call",
@@ -69,6 +75,7 @@ const SCENARIOS: readonly Scenario[] = [
 async function measure(
   worker: EdgeWorker,
   network: Network,
+  rttMs: number,
   { calls = 1, prepare, run }: Omit<Scenario, "title">,
 ) {
   const names = Array.from({ length: calls === 1 ? SAMPLES : CONTENDED_SAMPLES }, newName);
@@ -77,7 +84,7 @@ async function measure(
   await network.call("resetMeter");
   const times: number[] = [];
   for (const name of names) {
-    times.push(await run(worker, name, network));
+    times.push(await run(worker, name, network, rttMs));
     await awaitBackground(worker);
   }
   const { requests, billedCommands } = await network.call("meter");
@@ -97,15 +104,15 @@ export async function roundTrips(bench: Bench, rttsMs: readonly number[]): Promi
     // Warm up: load scripts, open connections, and compile code.
     await network.call("setRtt", 0);
     for (const operation of ["locked", "update", "once"] as const)
-      await measure(worker, network, { run: singleCall(operation) });
+      await measure(worker, network, 0, { run: singleCall(operation) });
     await runConcurrently(WAITERS, () => worker.call("update", "bench:warm"));
 
     for (const rttMs of rttsMs) {
       await network.call("setRtt", rttMs);
-      const ping = await measure(worker, network, { run: singleCall("ping") });
+      const ping = await measure(worker, network, rttMs, { run: singleCall("ping") });
       for (const scenario of SCENARIOS) {
         const add = beginMeasurement(bench, scenario.title, library.name, rttMs);
-        const { ms, requests, billed } = await measure(worker, network, scenario);
+        const { ms, requests, billed } = await measure(worker, network, rttMs, scenario);
         add("round trips", "×", ms / ping.ms);
         add("requests", "requests", requests);
         add("billed", "commands", billed);

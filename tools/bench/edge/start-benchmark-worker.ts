@@ -37,7 +37,7 @@ export function bundleLibraries(entries: Readonly<Record<string, URL>> = ENTRIES
 }
 
 export interface EdgeWorker extends AsyncDisposable {
-  /** Sends one request to the Worker. `workMs` is how long the `once` callback takes. */
+  /** Sends one request to the Worker. `workMs` is how long the `update` or `once` callback takes. */
   call(operation: Operation | "call", name?: string, workMs?: number): Promise<Timing>;
 }
 

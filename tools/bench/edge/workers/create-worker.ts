@@ -10,7 +10,7 @@ export type WaitUntil = (promise: Promise<unknown>) => void;
 /** The three lock use cases. Each waits indefinitely. */
 export interface Library {
   locked(name: string, fn: () => Promise<void>): Promise<unknown>;
-  update(key: string, change: (value: string | null) => string): Promise<unknown>;
+  update(key: string, change: (value: string | null) => string | Promise<string>): Promise<unknown>;
   once(key: string, compute: () => Promise<string>): Promise<string>;
 }
 
@@ -55,8 +55,11 @@ export function createWorker(connect: (database: Database, waitUntil: WaitUntil)
           ctx.waitUntil(promise.finally(() => inBackground--));
         });
       let computedAt: number | undefined;
-      const compute = async () => {
+      const work = async () => {
         if (workMs > 0) await sleep(workMs);
+      };
+      const compute = async () => {
+        await work();
         computedAt = Date.now();
         return "result";
       };
@@ -64,7 +67,7 @@ export function createWorker(connect: (database: Database, waitUntil: WaitUntil)
         idle: async () => {},
         ping: () => post(database, "", ["PING"]),
         locked: () => library().locked(name, async () => {}),
-        update: () => library().update(name, (value) => String(Number(value) + 1)),
+        update: () => library().update(name, (value) => work().then(() => String(Number(value) + 1))),
         async once() {
           if ((await library().once(name, compute)) !== "result") throw new Error("once has lost its result");
         },

@@ -40,7 +40,7 @@ export default createWorker((database, waitUntil) => {
           ["GET", key],
         ]);
         if (acquireReply.result !== null)
-          return writeAndRelease(key, change(readReply.result as string | null), "KEEPTTL");
+          return writeAndRelease(key, await change(readReply.result as string | null), "KEEPTTL");
         await sleep(POLL_MS);
       }
     },

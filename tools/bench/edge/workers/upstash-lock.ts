@@ -28,7 +28,7 @@ export default createWorker(({ url, token }, waitUntil) => {
     locked: (name, fn) => withLock(name, Number.MAX_SAFE_INTEGER, fn),
     update: (key, change) =>
       withLock(key, Number.MAX_SAFE_INTEGER, async () =>
-        redis.set(key, change(await redis.get<string>(key))),
+        redis.set(key, await change(await redis.get<string>(key))),
       ),
     async once(key, compute) {
       const computeAndStore = async () => {
