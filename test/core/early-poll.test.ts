@@ -154,6 +154,20 @@ onEveryEngine("early polls", (fixture) => {
       expect((await acquired).remainingMs()).toBeGreaterThan(29_000);
     });
 
+    it("doesn't spend maxRequests on retrying an early poll in an outage", async () => {
+      const { holder, acquired, network, announceTurn } = await startWaiter({
+        maxRequests: 8,
+        waitMs: 60_000,
+      });
+      network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
+      await announceTurn();
+      await sleep(2500);
+      expect(scriptRequests(network).length).toBeLessThanOrEqual(2);
+      network.clear();
+      await holder.release();
+      expect((await acquired).remainingMs()).toBeGreaterThan(29_000);
+    });
+
     it("confirms its reservation in time if the early poll gets no response", async () => {
       const { holder, acquired, network, announceTurn } = await startWaiter();
       network.fail({ action: "hang" });

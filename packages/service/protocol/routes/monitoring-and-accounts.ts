@@ -58,6 +58,7 @@ export const monitoringAndAccountRoutes = {
     description:
       "Notifies clients waiting in a queue (see `inQueue`). No messages are missed after the `open` event. Each " +
       "`wake-up` event carries one message: `granted <nonce> <fence> <store time> <claim window>`, `first <nonce> <ms until the current lease ends>` or `ask`. " +
+      "Ignore any further fields. " +
       "The stream closes within ten minutes. To keep waiting, reconnect and resend the acquire request. " +
       "Returns 422 on a quorum or if the database doesn't offer subscriptions. In that case, poll by resending the acquire request.",
     ...requiresScope("locks:acquire", "Streams"),
