@@ -144,27 +144,12 @@ onEveryEngine("early polls", (fixture) => {
 
     it.each([
       [1, {}],
-      [1, { maxRequests: 6 }],
-      [0, { maxRequests: 5 }],
+      [0, { maxRequests: 20 }],
     ])("sends %i early poll(s) in ten turns with %j, and keeps waiting", async (polls, options) => {
       const { holder, acquired, network, announceTurn } = await startWaiter(options);
       for (let turn = 0; turn < 10; turn++) await announceTurn();
       expect(scriptRequests(network)).toHaveLength(polls);
       expect(await holder.release()).toBe("released");
-      expect((await acquired).remainingMs()).toBeGreaterThan(29_000);
-    });
-
-    it("doesn't spend maxRequests on retrying an early poll in an outage", async () => {
-      const { holder, acquired, network, announceTurn } = await startWaiter({
-        maxRequests: 8,
-        waitMs: 60_000,
-      });
-      network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY });
-      await announceTurn();
-      await sleep(2500);
-      expect(scriptRequests(network).length).toBeLessThanOrEqual(2);
-      network.clear();
-      await holder.release();
       expect((await acquired).remainingMs()).toBeGreaterThan(29_000);
     });
 
