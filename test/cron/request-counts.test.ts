@@ -6,6 +6,7 @@ import { cronClient, startRun } from "./client-helpers.ts";
 
 const MINUTE_MS = 60_000;
 const RUNS_PER_TRIM = 15;
+const SKIPS_PER_TRIM = 5;
 
 onRealEngine("the database cost of a cron job with a full history", (f) => {
   /** Returns the average cost per call. */
@@ -25,34 +26,34 @@ onRealEngine("the database cost of a cron job with a full history", (f) => {
       return again();
     };
     await next();
-    const [record = "", order = "", runs = ""] = jobKeys("holdfast", job);
+    const [, order = "", runs = ""] = jobKeys("holdfast", job);
     const ids = Array.from({ length: 200 }, (_, i) => `old-${i}`);
     await f.gateway.command("ZADD", order, ...ids.flatMap((id) => ["1", id]));
     await f.gateway.command("HSET", runs, ...ids.flatMap((id) => [id, "skipped:running 1 0 1 1 - {}"]));
-    await again();
-    return { job, next, again, record, order, runs };
+    for (let i = 0; i < SKIPS_PER_TRIM; i++) await again();
+    return { job, next, again, order, runs };
   }
 
   it.each([{ schedule: "* * * * *" }, {}])(
-    "a run costs 2 requests and at most 25 billed commands, and a duplicate costs 1 and 13 (%j)",
+    "a run costs 2 requests and 19 billed commands, and a duplicate costs 1 and 7 (%j)",
     async (options) => {
       const { next, again } = await fullJob(cronClient(f).cron, options);
-      const { requests, billedCommands } = await costOf(next, RUNS_PER_TRIM);
-      expect(requests).toBe(2);
-      expect(billedCommands).toBeLessThanOrEqual(25);
-      expect(await costOf(again)).toEqual({ requests: 1, billedCommands: 13 });
+      expect(await costOf(next)).toEqual({ requests: 2, billedCommands: 19 });
+      expect(await costOf(again)).toEqual({ requests: 1, billedCommands: 7 });
+      // One of these runs trims the history.
+      expect((await costOf(next, RUNS_PER_TRIM)).billedCommands).toBeLessThan(19.3);
     },
   );
 
   it.each(["skip", "allow"] as const)(
-    "a duplicate during the run costs 1 request and at most 14 billed commands, and is recorded (overlap: %s)",
+    "a duplicate during the run costs 1 request and 8 billed commands, and is recorded (overlap: %s)",
     async (overlap) => {
       const { cron } = cronClient(f);
       const options = { job: (await fullJob(cron)).job, occurrence: "long", overlap };
       const run = await startRun(cron, options);
       const { requests, billedCommands } = await costOf(() => cron.run(options, () => expect.unreachable()));
       expect(requests).toBe(1);
-      expect(billedCommands).toBeLessThanOrEqual(14);
+      expect(billedCommands).toBe(8);
       const history = await cron.history(options.job);
       expect(history.filter(({ occurrence, why }) => occurrence === "long" && why)).toMatchObject([
         { why: "running" },
@@ -67,7 +68,7 @@ onRealEngine("the database cost of a cron job with a full history", (f) => {
     expect([await costOf(next), await costOf(again)]).toMatchObject([{ requests: 5 }, { requests: 1 }]);
   });
 
-  it("the history is trimmed to 200 entries on every 15th run and on a skipped delivery", async () => {
+  it("the history is trimmed to 200 entries on every 15th run and on every fifth skip after a run", async () => {
     const { next, again, order, runs } = await fullJob(cronClient(f).cron);
     const lengths: unknown[] = [];
     for (let i = 0; i < RUNS_PER_TRIM + 2; i++) {
@@ -75,19 +76,32 @@ onRealEngine("the database cost of a cron job with a full history", (f) => {
       lengths.push(await f.gateway.command("ZCARD", order));
     }
     expect(lengths.slice(-4)).toEqual([214, 200, 201, 202]);
+    for (let i = 1; i < SKIPS_PER_TRIM; i++) await again();
+    expect(await f.gateway.command("ZCARD", order)).toBe(206);
     await again();
+    // The hash also holds the count of skips.
     expect([await f.gateway.command("ZCARD", order), await f.gateway.command("HLEN", runs)]).toEqual([
-      200, 200,
+      200, 201,
     ]);
   });
 
-  it.each(["record", "order", "runs"] as const)(
-    "the next run recreates the job's evicted '%s' key with a TTL",
-    async (key) => {
-      const job = await fullJob(cronClient(f).cron);
-      await f.gateway.command("DEL", job[key]);
-      await job.next();
-      expect(await f.gateway.command("PTTL", job[key])).toBeGreaterThan(0);
-    },
-  );
+  it("the history stays bounded if no run has enough skips to trim it", async () => {
+    const { next, again, order } = await fullJob(cronClient(f).cron);
+    for (let i = 0; i < 2 * RUNS_PER_TRIM + 1; i++) {
+      await next();
+      for (let skips = 1; skips < SKIPS_PER_TRIM; skips++) await again();
+      expect(await f.gateway.command("ZCARD", order)).toBeLessThanOrEqual(275);
+    }
+  });
+
+  it("the latest run stays in the history after 200 skips", async () => {
+    const { cron } = cronClient(f);
+    const { job, next, again } = await fullJob(cron);
+    await next();
+    for (let i = 0; i < 198; i++) await again();
+    for (let i = 0; i <= SKIPS_PER_TRIM; i++) {
+      await again();
+      expect((await cron.history(job, { limit: 200 }))[199]).toMatchObject({ state: "succeeded" });
+    }
+  });
 });

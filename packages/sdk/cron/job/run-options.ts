@@ -111,7 +111,7 @@ export interface CronRunOptions extends CommonOptions {
   /**
    * How long to store an occurrence and its result. A delivery after that runs it again. Range: 60,000 to
    * 31,622,400,000 ms (366 days). Default: until the fifth subsequent scheduled time, and at least 604,800,000
-   * (7 days).
+   * (7 days). From 7 days up, Redis may keep it for up to a minute longer.
    */
   readonly keepForMs?: number;
   /**

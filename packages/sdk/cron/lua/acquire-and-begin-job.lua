@@ -22,6 +22,7 @@ local Lock = require('locks.lock')
 local Record = require('locks.lock-record')
 
 local args = Begin.decode_args(unpack(ARGV, 6))
+args.may_acquire = true
 local would_queue = ARGV[25] == '1'
 
 local call, rejection = Begin.read(args, unpack(KEYS, 6, 9))

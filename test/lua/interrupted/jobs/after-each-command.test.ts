@@ -39,11 +39,13 @@ onRealEngine("a cron or once script interrupted at any command", (f) => {
     const ids = Array.from({ length: 500 }, (_, i) => `old-${i}`);
     await f.gateway.command("ZADD", order, ...ids.flatMap((id) => ["1", id]));
     await f.gateway.command("HSET", runs, ...ids.flatMap((id) => [id, "skipped:running 1 0 1 1 - {}"]));
-    for (const left of [403, 304, 205, 200, 200]) {
-      await commands.begin(beginRequest(task, 0, { held: true, id: `call-${left}` }), {});
+    for (const [trim, left] of [407, 312, 217, 200, 200].entries()) {
+      // Every fifth skip trims. The hash also holds their count.
+      for (let skip = 0; skip < 5; skip++)
+        await commands.begin(beginRequest(task, 0, { held: true, id: `call-${trim}-${skip}` }), {});
       expect([await f.gateway.command("ZCARD", order), await f.gateway.command("HLEN", runs)]).toEqual([
         left,
-        left,
+        left + 1,
       ]);
     }
   });

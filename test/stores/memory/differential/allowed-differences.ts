@@ -4,6 +4,7 @@ import type { ListedLock } from "../../../../packages/sdk/core/commands/read-loc
 import type {
   JobHistory,
   JobPage,
+  Task,
   TaskRecord,
 } from "../../../../packages/sdk/runs/commands/task-commands.ts";
 import { hasSubscriber } from "../../../../packages/sdk/stores/memory/database/database.ts";
@@ -169,12 +170,25 @@ function comparableHolder<Holder extends { renewedAt?: number | undefined }>(
   return kind === "mutex" ? holder : { ...holder, renewedAt: undefined };
 }
 
-/** Results expire at an exact time. Other records may expire later on the server. */
-export function comparableTasks(reply: unknown): unknown {
+const WEEK_MS = 604_800_000;
+const JOB_RESULT_SLACK_MS = 60_000;
+
+/**
+ * Results expire at an exact time, except that the server may keep a job's for up to a minute more than a week. Other
+ * records may expire later on the server.
+ */
+export function comparableTasks(reply: unknown, tasks: readonly Task[]): unknown {
   const { records } = Object(reply) as { records?: readonly (TaskRecord | null)[] };
-  const comparable = (record: TaskRecord | null) =>
-    record?.once && record.state !== "succeeded"
-      ? { ...record, once: { ...record.once, keptUntil: 0 } }
+  const comparableExpiry = ({ state, endedAt, once }: TaskRecord, task?: Task) => {
+    if (state !== "succeeded") return 0;
+    const weekAfterEnd = (endedAt ?? 0) + WEEK_MS;
+    const slackMs = (once?.keptUntil ?? 0) - weekAfterEnd;
+    const hasSlack = task && "job" in task && slackMs > 0 && slackMs <= JOB_RESULT_SLACK_MS;
+    return hasSlack ? weekAfterEnd : once?.keptUntil;
+  };
+  const comparable = (record: TaskRecord | null, index: number) =>
+    record?.once
+      ? { ...record, once: { ...record.once, keptUntil: comparableExpiry(record, tasks[index]) } }
       : record;
   return records ? { ...Object(reply), records: records.map(comparable) } : reply;
 }

@@ -43,12 +43,20 @@ function Begin.decode_args(...)
   }
 end
 
+-- Creating the record also shows that there was none, which saves a read if the task is then started.
+local function read_task(args, key, job)
+  local is_probably_new = args.may_acquire and job and (args.scheduled_at or 0) > (job.latest_time or 0)
+  if is_probably_new then return Task.create_or_read(key, Start.attempt_ttl_ms(args, args.keep_ms)) end
+  return Task.read(key)
+end
+
 -- Returns the call, or nil and a rejection reply. `...`: the job's three keys.
 function Begin.read(args, task_key, ...)
-  local task = Task.read(task_key)
+  local job = Job.read(...)
+  local task = read_task(args, task_key, job)
   if not task then return nil, { 'newer', Clock.now() } end
   if Task.has_other_fingerprint(task, args.fingerprint) then return nil, { 'mismatch', Clock.now() } end
-  return { args = args, task = task, job = Job.read(...) }
+  return { args = args, task = task, job = job }
 end
 
 -- A higher fencing token for the same lock proves that the latest attempt's lease has ended. Without that

@@ -3,6 +3,7 @@
 local Clock = require('locks.server-clock')
 local Job = require('jobs.job-record')
 local Runs = require('jobs.run-history')
+local Start = require('jobs.record-attempt-start')
 local Task = require('runs.task-record')
 
 local Finish = {}
@@ -45,7 +46,34 @@ function Finish.withdraw(attempt, task, job, ttl_ms)
   Task.record_withdrawal(task, attempt, ttl_ms)
 end
 
-local function record_in_task(args, task)
+-- Returns the history entry of a successful attempt if the records prove what its start wrote. A success also
+-- proves that the start script ran to its end.
+local function known_run(args, task, job)
+  local id = Runs.id(args)
+  if args.state ~= 'succeeded' or task.state ~= 'running' or task.lock ~= 'job' or Runs.id(task) ~= id then
+    return nil
+  end
+  -- Trimming never drops the latest run, but the whole history can expire.
+  if not job or job.latest_run ~= id or job.history_until <= Clock.now() then return nil end
+  local noted_id, scheduled_at = string.match(job.start_note or '', '^(%S+) (%S+)$')
+  if noted_id ~= id then return nil end
+  return {
+    attempt = task.attempts,
+    fence = task.fence,
+    started_at = task.started_at,
+    scheduled_at = tonumber(scheduled_at),
+  }
+end
+
+-- Whether the TTL that the start set is keepForMs plus the slack, and some of the slack is left.
+local function has_slack(args, task)
+  local keep_ms = task.longest_keep_ms
+  local is_keep_longest = args.keep_ms <= keep_ms
+    and Task.running_ttl_ms(keep_ms, args.lock_at_most_ms) == keep_ms
+  return is_keep_longest and Clock.now() < task.started_at + Start.slack_ms(keep_ms)
+end
+
+local function record_in_task(args, task, has_ttl)
   Task.record_outcome(task, {
     state = args.state,
     -- The attempt counts even if its start request never arrived.
@@ -58,16 +86,22 @@ local function record_in_task(args, task)
     result_stored = args.result_stored,
     error = args.error,
     keep_ms = math.max(args.keep_ms, task.longest_keep_ms),
+    has_ttl = has_ttl,
   })
 end
 
-local function record_in_job(args, task, job, ended_at)
+local function record_in_job(args, task, job, ended_at, run)
   if args.state == 'succeeded' then
     Job.record_success(job, task, ended_at, args.keep_ms)
   else
     Job.record_failure(job, ended_at, args.error, args.keep_ms)
   end
-  Runs.record_end(job, Runs.id(args), { state = args.state, ended_at = ended_at, details = args.details })
+  Runs.record_end(
+    job,
+    Runs.id(args),
+    { state = args.state, ended_at = ended_at, details = args.details },
+    run
+  )
 end
 
 -- `...`: the job's three keys.
@@ -85,13 +119,14 @@ function Finish.run(args, task_key, ...)
   end
 
   local ended_at = now
+  local run = known_run(args, task, job)
   if status == 'new' then
-    record_in_task(args, task)
+    record_in_task(args, task, run and has_slack(args, task))
   else
     -- This is a retry. The original request may have been interrupted before the writes below.
     ended_at = task.ended_at
   end
-  record_in_job(args, task, job, ended_at)
+  record_in_job(args, task, job, ended_at, run)
   return { 'recorded', ended_at }
 end
 

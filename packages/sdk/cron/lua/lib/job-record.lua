@@ -30,6 +30,9 @@ local JOB_FIELDS = {
   Hash.number('started_at', 'started'),
   -- ID of the most recently started run. Skipped deliveries never evict it from the history.
   Hash.text('latest_run', 'run'),
+  -- "<run ID> <scheduled time or ->" for the latest run under the job's lock. It lets that run finish with
+  -- fewer commands (finish-attempt.lua).
+  Hash.text('start_note', 'note'),
   -- Number of runs started, used to decide when to trim the history (record-attempt-start.lua).
   Hash.number('run_count', 'runs', 0),
   Hash.number('succeeded_at', 'success'),
@@ -43,6 +46,8 @@ local JOB_FIELDS = {
   Hash.number('listed_until', 'listed', 0),
   -- The record won't expire before this time, so writes can skip the TTL check.
   Hash.number('lives_until', 'lives', 0),
+  -- The same for both history keys.
+  Hash.number('history_until', 'history', 0),
 }
 
 -- Returns nil if `key` is nil or a newer version wrote the record. See run-history.lua for `order_key` and

@@ -20,6 +20,10 @@ local SCHEDULED_JOB_TTL_MS = 34560000000
 -- Trimming the history takes four commands, so only every Nth run does it.
 local RUNS_PER_TRIM = 15
 
+local SLACK_MS = 60000
+-- 7 days, the shortest default keepForMs.
+local MIN_KEEP_WITH_SLACK_MS = 604800000
+
 -- Schedulers start a run at most an hour early.
 local MAX_EARLY_START_MS = 3600000
 
@@ -32,6 +36,16 @@ end
 
 local function task_ttl_ms(args)
   return Task.running_ttl_ms(args.keep_ms, args.lock_at_most_ms)
+end
+
+-- How much longer than keepForMs a starting task is kept, so that a short run needn't set the TTL again when
+-- it ends. A short retention gets no slack, because its caller may be waiting for it to end.
+function Start.slack_ms(keep_ms)
+  return keep_ms >= MIN_KEEP_WITH_SLACK_MS and SLACK_MS or 0
+end
+
+function Start.attempt_ttl_ms(args, keep_ms)
+  return math.max(task_ttl_ms(args), keep_ms + Start.slack_ms(keep_ms))
 end
 
 local function history_ttl_ms(args)
@@ -101,7 +115,7 @@ function Start.write_attempt(call)
   -- occurrence just starts a little later. In the opposite order, an interruption could let another
   -- occurrence start too early.
   reserve_job(args, job)
-  Task.set_ttl(task, math.max(task_ttl_ms(args), task.longest_keep_ms))
+  if not task.is_new then Task.set_ttl(task, Start.attempt_ttl_ms(args, attempt.longest_keep_ms)) end
   Task.write(task, attempt)
   return attempt
 end
@@ -111,6 +125,7 @@ local function update_job(args, job, attempt, must_be_listed)
   local time = credible_time(args)
   local changes = { latest_run = Runs.id(attempt), run_count = job.run_count }
   local ttl_ms = history_ttl_ms(args)
+  changes.history_until = Runs.keep(job, ttl_ms)
   if args.schedule ~= '' then
     changes.schedule = args.schedule
     changes.time_zone = args.time_zone
@@ -123,7 +138,12 @@ local function update_job(args, job, attempt, must_be_listed)
   end
   -- A new schedule takes effect now, or at this run's scheduled time if the run started early.
   if has_new_schedule(args, job) then changes.scheduled_since = math.max(now, time or 0) end
-  if args.lock == 'job' then Job.add_start(job, changes, attempt) end
+  if args.lock == 'job' then
+    Job.add_start(job, changes, attempt)
+    changes.start_note = Runs.id(attempt)
+      .. ' '
+      .. (args.scheduled_at and Form.digits(args.scheduled_at) or '-')
+  end
   if must_be_listed then changes.listed_until = now + JOB_LIST_REFRESH_MS end
   if time and time > (job.latest_time or 0) then changes.latest_time = time end
   Job.write(job, changes, ttl_ms)
@@ -144,7 +164,7 @@ function Start.report(call, attempt, options)
     scheduled_at = args.scheduled_at,
     details = args.details,
   }
-  Runs.add(job, Runs.id(attempt), run, history_ttl_ms(args))
+  Runs.add(job, Runs.id(attempt), run)
   if job.run_count % RUNS_PER_TRIM == 1 then Runs.trim(job) end
   return {
     'began',

@@ -3,6 +3,9 @@
 --
 -- A skipped delivery's state is "skipped:<reason>". `ended_at` is 0 while running, `scheduled_at` is "-" if
 -- the occurrence isn't a time, and `details` is a JSON object that starts with the occurrence.
+--
+-- `runs_key` also has the field SKIP_COUNT. It isn't in `order_key`, so readers never see it.
+local Clock = require('locks.server-clock')
 local Form = require('locks.delimited')
 local Ttl = require('runs.ttl')
 
@@ -11,6 +14,12 @@ local Runs = {}
 local MAX_RUNS = 200
 -- Limits the work of one script if the history is too long.
 local MAX_RUNS_DROPPED = 100
+-- The runs between two trims (RUNS_PER_TRIM in record-attempt-start.lua) and their skips then add at most 75
+-- entries, which one trim can drop.
+local SKIPS_PER_TRIM = 5
+
+-- "<the job's latest run ID> <skips since>". A skip reads and writes this hash anyway, so counting is free.
+local SKIP_COUNT = '+'
 
 local function encode_run(run)
   local scheduled_at = '-'
@@ -75,12 +84,21 @@ local function drop_oldest_runs(job, count)
   Runs.drop(job, dropped)
 end
 
--- `order_key` is written first, because trimming would never drop a run that's only in `runs_key`. Both TTLs
--- are checked, because either key may have been evicted independently.
-function Runs.add(job, id, run, ttl_ms)
-  Ttl.ensure(job.order_key, Ttl.SET, ttl_ms)
-  Ttl.ensure(job.runs_key, Ttl.HASH, ttl_ms)
+-- Ensures that both keys exist for at least `ttl_ms`, and returns a time until which they do.
+function Runs.keep(job, ttl_ms)
+  if job.history_until >= Clock.now() + ttl_ms then return job.history_until end
+  local order_ttl_ms = Ttl.ensure(job.order_key, Ttl.SET, ttl_ms)
+  return Clock.now() + math.min(order_ttl_ms, Ttl.ensure(job.runs_key, Ttl.HASH, ttl_ms))
+end
+
+-- Call this before writing the line, because trimming would never drop a run that's only in `runs_key`.
+local function add_to_order(job, id, run)
   redis.call('ZADD', job.order_key, 'NX', Form.digits(run.started_at), id)
+end
+
+-- Call `Runs.keep` first.
+function Runs.add(job, id, run)
+  add_to_order(job, id, run)
   redis.call('HSETNX', job.runs_key, id, encode_run(run))
 end
 
@@ -88,6 +106,23 @@ end
 function Runs.trim(job)
   local excess = math.min(redis.call('ZCARD', job.order_key) - MAX_RUNS, MAX_RUNS_DROPPED)
   if excess > 0 then drop_oldest_runs(job, excess) end
+end
+
+-- Adds a skipped delivery, and returns the run with `run_id`, which is read in the same command.
+function Runs.add_skip(job, call_id, skip, run_id)
+  local run_line, listed_line, count_text =
+    unpack(redis.call('HMGET', job.runs_key, run_id, call_id, SKIP_COUNT))
+  local latest_run = job.latest_run or ''
+  local counted_run, counted = string.match(count_text or '', '^(%S*) (%d+)$')
+  local count = counted_run == latest_run and tonumber(counted) or 0
+  if not listed_line then
+    count = count + 1
+    add_to_order(job, call_id, skip)
+    redis.call('HSET', job.runs_key, call_id, encode_run(skip), SKIP_COUNT, latest_run .. ' ' .. count)
+  end
+  -- Readers fetch only the newest entries, so every skip trims well before they could hide the latest run.
+  if count % SKIPS_PER_TRIM == 0 or count > MAX_RUNS / 2 then Runs.trim(job) end
+  return decode_run(run_line)
 end
 
 function Runs.find(job, id)
@@ -101,9 +136,9 @@ function Runs.is_for(run, details)
 end
 
 -- `outcome` has `state`, `ended_at`, and optionally either new `details` or an `error` to add to the
--- existing details.
-function Runs.record_end(job, id, outcome)
-  local run = Runs.find(job, id)
+-- existing details. Pass `known_run` to save reading it.
+function Runs.record_end(job, id, outcome, known_run)
+  local run = known_run or Runs.find(job, id)
   if not run or run.state == outcome.state then return end
   run.state = outcome.state
   run.ended_at = outcome.ended_at

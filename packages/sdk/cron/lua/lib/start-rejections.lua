@@ -7,9 +7,10 @@ local Runs = require('jobs.run-history')
 
 local Reject = {}
 
+-- Returns the history entry of the task's latest attempt.
 local function record_skip(call, reason)
   if not call.job then return end
-  local run = {
+  local skip = {
     state = 'skipped:' .. reason,
     attempt = call.task.attempts,
     fence = 0,
@@ -18,10 +19,8 @@ local function record_skip(call, reason)
     scheduled_at = call.args.scheduled_at,
     details = call.args.details,
   }
-  Runs.add(call.job, call.args.call_id, run, call.args.keep_ms)
-  -- Readers fetch only the newest entries, so without trimming, a long series of skips would hide the latest
-  -- run from them.
-  Runs.trim(call.job)
+  Runs.keep(call.job, call.args.keep_ms)
+  return Runs.add_skip(call.job, call.args.call_id, skip, Runs.id(call.task))
 end
 
 -- Returns when a rejected call can start: `free_at`, plus lockAtMostForMs for each other rejected
@@ -41,13 +40,12 @@ end
 
 function Reject.as_succeeded(call)
   local task, job = call.task, call.job
-  local run = Runs.find(job, Runs.id(task))
+  local run = record_skip(call, 'succeeded')
   -- The script that recorded the success may have been interrupted before updating the job.
   if run and run.state ~= 'succeeded' then
     Job.record_success(job, task, task.ended_at, call.args.keep_ms)
     Runs.record_end(job, Runs.id(task), { state = 'succeeded', ended_at = task.ended_at })
   end
-  record_skip(call, 'succeeded')
   return {
     'succeeded',
     Clock.now(),
@@ -62,9 +60,9 @@ end
 
 function Reject.as_running(call, deadline)
   if not call.args.final_if_running then return { 'running', Clock.now(), deadline, '' } end
+  local run = record_skip(call, 'running')
   -- The lock's holder may not have started its attempt yet.
-  local run = call.task.state == 'running' and Runs.find(call.job, Runs.id(call.task))
-  record_skip(call, 'running')
+  if call.task.state ~= 'running' then run = nil end
   return { 'running', Clock.now(), deadline, details_of(call, run) }
 end
 

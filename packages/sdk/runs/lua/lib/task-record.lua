@@ -207,8 +207,8 @@ function Task.classify_outcome(task, outcome)
   return 'ignored'
 end
 
--- `outcome` has the fields below plus `keep_ms`. A success retained for 0 ms leaves the task idle, so the
--- next call from any Holdfast version runs again.
+-- `outcome` has the fields below plus `keep_ms`, and `has_ttl` if the record already lasts that long. A
+-- success retained for 0 ms leaves the task idle, so the next call from any Holdfast version runs again.
 function Task.record_outcome(task, outcome)
   local ttl_ms = outcome.keep_ms
   local changes = {
@@ -234,7 +234,7 @@ function Task.record_outcome(task, outcome)
     changes.interrupted = 0
     changes.error = ''
   end
-  Task.set_ttl(task, ttl_ms)
+  if not outcome.has_ttl then Task.set_ttl(task, ttl_ms) end
   Task.write(task, changes)
 end
 

@@ -87,7 +87,7 @@ export class JobSequenceState {
     const lookups = await sendToBoth(sides, ({ store }) =>
       storeCommands(store, NAMESPACE).look({ tasks, results: true, details: true }, {}),
     );
-    assertSame("the tasks", comparableTasks(lookups[0]), comparableTasks(lookups[1]));
+    assertSame("the tasks", comparableTasks(lookups[0], tasks), comparableTasks(lookups[1], tasks));
     if (tasks.some((task) => "once" in task)) return;
     const history = await sendToBoth(sides, ({ store }) =>
       storeCommands(store, NAMESPACE).history({ job: JOB, limit: 3 }, {}),
