@@ -7,12 +7,17 @@ import { Workspace } from "./workspace.tsx";
 const firstUser = new URLSearchParams(location.search).get("user");
 const firstSession = firstUser ? signIn(firstUser) : undefined;
 
-// The first click of a double-click can replace its button, as "Take over" replaces "Edit again". Ignore the second.
+// The first click of a double-click can replace its button, as "Take over" replaces "Edit again". The second must not
+// click, focus, or select whatever is there now.
+let startedOnButton = false;
 function ignoreRepeatedClick(event: MouseEvent) {
-  if (event.detail < 2 || !(event.target as Element).closest("a, button")) return;
-  event.preventDefault();
-  event.stopPropagation();
+  if (event.detail < 2) startedOnButton = event.target instanceof HTMLButtonElement;
+  else if (startedOnButton) {
+    event.preventDefault();
+    event.stopPropagation();
+  }
 }
+addEventListener("mousedown", ignoreRepeatedClick, { capture: true });
 addEventListener("click", ignoreRepeatedClick, { capture: true });
 
 function App() {

@@ -54,6 +54,12 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("the example editor"
     expect(await doubleClick(anns, "Take over", "Done")).toEqual([]);
     await bobs.showsStatus("Ann took over.");
     await anns.showsText("", "editable");
+    // With the focus on Done, the first space that Ann types would release the lock.
+    expect(await hasFocusInText(anns)).toBe(true);
+
+    await anns.append(" One");
+    await doubleClick(anns, "Save", "Discard");
+    expect(await hasFocusInText(anns)).toBe(true);
   });
 
   it("keeps the lock until a slow save completes if the user opens another document", async () => {
