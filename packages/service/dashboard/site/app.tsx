@@ -22,6 +22,7 @@ import { EmptyState } from "./components/ui-primitives.tsx";
 import { SafeText } from "./components/untrusted-text.tsx";
 import icon from "./icon.svg";
 import { isIdle } from "./state/idle-detection.ts";
+import { ignoreRepeatedClicks } from "./state/ignore-repeated-clicks.ts";
 import { type EventStreamState, eventStreamState } from "./state/lock-event-stream.ts";
 import {
   outageError,
@@ -249,5 +250,6 @@ function TenantSwitcher({ tenant }: { tenant: string }) {
   );
 }
 
+ignoreRepeatedClicks();
 await restoreSession();
 render(<App />, document.getElementById("app") as HTMLElement);
