@@ -155,6 +155,10 @@ export const auditEntrySchema = z
   .openapi("AuditEntry");
 
 export const auditQuery = z.strictObject({
+  kind: z
+    .enum(["actions", "refusals"])
+    .optional()
+    .describe("Only return admin actions, or only denied requests. Default: both."),
   since: sinceQueryParam.optional(),
   limit: integerQueryParam({ min: 1, max: 1000 }).default(200),
 });

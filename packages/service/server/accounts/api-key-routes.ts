@@ -12,6 +12,7 @@ import { readLastUsedTimes } from "./api-key-last-used.ts";
 import { findKey, type KeyRecord, listAllKeys, listTenantKeys, removeKeys } from "./api-key-records.ts";
 import { closeKeyRequest, storeKeyOnce } from "./api-key-requests.ts";
 import { auditKeyChange } from "./audit-log.ts";
+import { rememberRevokedKey } from "./audit-rejections.ts";
 import {
   checkTenantLength,
   findMissingPermission,
@@ -97,6 +98,7 @@ async function revoke(c: ServiceContext, record: KeyRecord): Promise<void> {
   } finally {
     evictKey(service, record.id);
   }
+  rememberRevokedKey(c, record);
   auditKeyChange(c, "key-revoked", record);
 }
 

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { CreatedKey } from "../../protocol/index.ts";
+import type { AuditEntry, CreatedKey } from "../../protocol/index.ts";
 import { jsonLogs } from "../options/service-events.ts";
 import {
   createTestLockApp,
@@ -63,16 +63,73 @@ test("the operator's changes to a tenant's keys are kept in that tenant's audit 
   expect(Number(ttlSeconds) / 86_400).toBeCloseTo(90);
 });
 
-test("the audit log keeps about 10,000 entries and truncates long text, so denials can't fill the database", async () => {
+function addEntries(logKey: string, count: number, entry: object) {
+  const fill = "for _ = 1, tonumber(ARGV[1]) do redis.call('XADD', KEYS[1], '*', 'entry', ARGV[2]) end";
+  return service.gateway.command("EVAL", fill, "1", logKey, String(count), JSON.stringify(entry));
+}
+
+test("the audit log keeps about 10,000 actions and 1,000 denials, and truncates long text", async () => {
   const options = service.options();
   const caller = recordingClient(options);
   const logKey = `${options.namespace}:svc:audit`;
-  const fill = "for _ = 1, 11000 do redis.call('XADD', KEYS[1], '*', 'entry', '{}') end";
-  await service.gateway.command("EVAL", fill, "1", logKey);
+  await addEntries(logKey, 11_000, {});
+  await addEntries(`${logKey}-refusals`, 2000, {});
   const { key: token } = await caller.newKey({ prefixes: ["web:"] });
   await caller.call("GET", `/v1/locks/${"a".repeat(500)}`, { token });
   expect((await caller.audit()).at(-1)?.target).toHaveLength(512);
   expect(await service.gateway.command("XLEN", logKey)).toBeCloseTo(10_000, -3);
+  expect(await service.gateway.command("XLEN", `${logKey}-refusals`)).toBeCloseTo(1000, -3);
+});
+
+test("a denial doesn't evict an action from a full audit log", async () => {
+  const options = service.options();
+  const caller = recordingClient(options);
+  const logKey = `${options.namespace}:svc:audit`;
+  await addEntries(logKey, 11_000, { action: "lock-broken", actor: "operator" });
+  await caller.call("GET", "/v1/me", { token: "wrong" });
+  expect((await caller.audit()).at(-1)).toMatchObject({ action: "refused" });
+  expect(await service.gateway.command("XLEN", logKey)).toBe(11_000);
+});
+
+test("actions and denials that an earlier release stored together can be listed separately", async () => {
+  const options = service.options();
+  const caller = recordingClient(options);
+  const logKey = `${options.namespace}:svc:audit`;
+  await addEntries(logKey, 3, { action: "lock-broken", actor: "operator" });
+  // The actions lie on both sides of the end of a read.
+  await addEntries(logKey, 1999, { action: "refused", actor: "unknown" });
+  const listActions = async (kind: string) =>
+    (await caller.call("GET", `/v1/audit?kind=${kind}`)).json.entries.map(({ action }: AuditEntry) => action);
+  expect(await listActions("actions")).toEqual(Array(3).fill("lock-broken"));
+  expect(await listActions("refusals")).toEqual(Array(200).fill("refused"));
+});
+
+test.each([
+  ["revoked", "The API key was revoked."],
+  ["expired", "The API key has expired."],
+])("a denial names a key that's %s, but only if the secret is right", async (state, reason) => {
+  const caller = recordingClient(service.options());
+  const { id, key } = await caller.newKey({ label: "checkout", expiresAt: Date.now() + 1000 });
+  if (state === "revoked") await caller.call("DELETE", `/v1/keys/${id}`);
+  for (const token of [key, `hf_${id}_${"x".repeat(32)}`]) {
+    vi.advanceTimersByTime(1000);
+    await caller.call("GET", "/v1/me", { token });
+  }
+  const [genuine, forged] = (await caller.audit()).slice(-2);
+  expect(genuine).toMatchObject({ action: "refused", actor: id, actorLabel: "checkout", reason });
+  expect([forged?.actor, forged?.actorLabel]).toEqual([id, undefined]);
+});
+
+test("a tenant's revoked key is named only in that tenant's audit log", async () => {
+  const caller = recordingClient(service.options());
+  const { id, key } = await caller.newKey({ label: "checkout", tenant: "acme" });
+  await caller.call("DELETE", `/v1/keys/${id}`);
+  await caller.call("GET", "/v1/me", { token: key });
+  const tenantEntries = await caller.audit({ headers: { "holdfast-tenant": "acme" } });
+  expect(tenantEntries.at(-1)).toMatchObject({ action: "refused", actor: id, actorLabel: "checkout" });
+  expect((await caller.audit()).map(({ actor, actorLabel }) => [actor, actorLabel])).toEqual([
+    [id, undefined],
+  ]);
 });
 
 test.each(["an API key", "the operator key"])(

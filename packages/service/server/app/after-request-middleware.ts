@@ -3,7 +3,7 @@ import type { MiddlewareHandler } from "hono";
 import { PROBLEMS, type ProblemCode } from "../../protocol/index.ts";
 import { recordKeyUse } from "../accounts/api-key-last-used.ts";
 import { redactKeys } from "../accounts/api-key-records.ts";
-import { auditRejection } from "../accounts/audit-log.ts";
+import { auditRejection } from "../accounts/audit-rejections.ts";
 import { checkAlertsIfDue } from "../alerts/run-checks.ts";
 import { processHistoryIfDue } from "../history/process-events.ts";
 import { formatUnexpectedError, toProblem } from "../instance/error-to-problem-details.ts";
