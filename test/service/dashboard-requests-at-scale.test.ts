@@ -83,10 +83,12 @@ test.each([
   ["/v1/history?limit=500", 250],
   ["/v1/overview", 10],
   ["/v1/jobs?limit=50", 50],
+  ["/v1/jobs?problems=true", 300],
   ["/v1/jobs/job-50", 10],
   ["/v1/keys", 10],
   ["/v1/keys?contains=team%2077", 10],
   ["/v1/audit", 10],
+  ["/v1/audit?kind=actions", 10],
 ])("GET %s reads under %i kB from a large database and returns a small response", async (path, kB) => {
   await service.gateway.meter.reset();
   const answer = await app.call("GET", path);

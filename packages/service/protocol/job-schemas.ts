@@ -93,6 +93,13 @@ export const jobHistoryResponse = z
 
 export const jobsQuery = z.strictObject({
   prefix: z.string().max(LIMITS.jobLength).optional(),
+  problems: z
+    .enum(["true", "false"])
+    .optional()
+    .transform((text) => text === "true")
+    .describe(
+      "If true, only lists failing and overdue jobs, 100 per page. A failed run appears immediately, but a crashed or overdue one can take five minutes.",
+    ),
   cursor: jobCursor.optional(),
   limit: integerQueryParam(LIMITS.runs).default(12).describe("The number of runs per job."),
 });
@@ -108,6 +115,11 @@ export const jobPageResponse = z
       }),
     ),
     cursor: z.string().optional().describe("The cursor for the next page. Omitted on the last page."),
+    remaining: z.int().min(0).optional().describe("With `problems`, the number of jobs on later pages."),
+    complete: z
+      .boolean()
+      .optional()
+      .describe("With `problems`, false if there are too many jobs to check them all."),
   })
   .openapi("JobPage");
 

@@ -138,9 +138,18 @@ async function readChangedJobs(
 }
 
 async function readJobsByName(context: TenantContext, names: readonly string[]): Promise<JobSnapshot[]> {
+  return (await readJobHistories(context, names, RUNS_PER_JOB)).map(toJobSnapshot);
+}
+
+/** Omits jobs that no longer exist. */
+export async function readJobHistories(
+  context: TenantContext,
+  names: readonly string[],
+  runsPerJob: number,
+): Promise<DecodedJob[]> {
   const { db, service } = context;
   const { read } = createJobOverview(db.store, service.namespaceOf(context), createJobLockInspector(context));
-  return (await read(names, RUNS_PER_JOB, timeLimits())).filter(jobExists).map(toJobSnapshot);
+  return (await read(names, runsPerJob, timeLimits())).filter(jobExists);
 }
 
 function toJobSnapshot(foundJob: DecodedJob): JobSnapshot {

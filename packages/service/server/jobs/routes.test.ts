@@ -8,7 +8,7 @@ import type {
   RunAgainAnswer,
   StuckBody,
 } from "../../protocol/index.ts";
-import { createTestLockApp, testService } from "../test-service.ts";
+import { createTestLockApp, recordingClient, testService } from "../test-service.ts";
 
 const service = testService();
 
@@ -76,4 +76,30 @@ test("the job history lists missed runs, and agrees with /v1/jobs and /v1/stuck 
     const stuck = await app.call<StuckBody>("GET", "/v1/stuck");
     expect(stuck.jobs.worst).toMatchObject([{ job: "backup", state: history.state, error: history.error }]);
   }, 10_000);
+});
+
+test("GET /v1/jobs?problems=true pages through the failing jobs that the caller can access", async () => {
+  const options = service.options();
+  const caller = recordingClient(options);
+  const cron = createCron({ store: restStore(options.redis), namespace: options.namespace });
+  const run = (job: string, occurrence: string, fails: boolean) =>
+    cron.run({ job, occurrence, throwOnFailure: false }, () => {
+      if (fails) throw new Error("no rows");
+    });
+  const failing = Array.from({ length: 102 }, (_, i) => `ours:${100 + i}`);
+  await Promise.all([...failing, "theirs"].map((job) => run(job, "1", true)));
+  await run("ours:healthy", "1", false);
+  const { key: token } = await caller.newKey({ scopes: ["locks:read"], prefixes: ["cron:ours:"] });
+  const list = async (query = "") => {
+    const page: JobPageBody = (await caller.call("GET", `/v1/jobs?problems=true${query}`, { token })).json;
+    return { ...page, jobs: page.jobs.map(({ job }) => job) };
+  };
+  const firstPage = await list();
+  expect(firstPage).toMatchObject({ jobs: failing.slice(0, 100), remaining: 2, complete: true });
+  await run("ours:200", "2", false);
+  expect(await list(`&cursor=${firstPage.cursor}`)).toEqual({
+    jobs: ["ours:201"],
+    remaining: 0,
+    complete: true,
+  });
 });

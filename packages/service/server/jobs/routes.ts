@@ -12,6 +12,7 @@ import { tenantContext } from "../instance/tenant-context.ts";
 import { operationAttemptId } from "../locks/attempt-ids-and-owners.ts";
 import { recordLocksInUse } from "../locks/mark-locks-in-use.ts";
 import { validationProblem } from "../problem-response.ts";
+import { listJobsWithProblems } from "./list-jobs-with-problems.ts";
 import { readRecordsForPrincipal } from "./read-task-records.ts";
 
 /** An API key can use a task if its prefixes allow the task's lock name (`cron:<job>…`, `once:<key>`). */
@@ -73,7 +74,13 @@ export const jobHandlers = {
       200,
     );
   },
-  jobs: async (c, { query: { prefix = "", cursor = "0", limit } }) => {
+  jobs: async (c, { query: { prefix = "", cursor = "0", limit, problems } }) => {
+    if (problems) {
+      const { jobs, ...paging } = await listJobsWithProblems(c, { prefix, cursor, limit });
+      const rows = jobs.map((job) => ({ ...job, ...describeJobStatus(job) }));
+      const unresolvedRows = rows.filter(({ overdue, error }) => overdue || error !== null);
+      return c.json({ jobs: unresolvedRows, ...paging } as JobPageBody, 200);
+    }
     const page = await cronCommands(c, tenantContext(c).db.store).jobs(
       { prefix, cursor, limit },
       timeLimits(),

@@ -1,6 +1,7 @@
 import { useSignal } from "@preact/signals";
 import { useRef } from "preact/hooks";
 import type { RunManyAgainAnswer } from "../../../protocol/index.ts";
+import { splitIntoBatches } from "../api/split-into-batches.ts";
 import { type Run, summarizeError } from "../state/job-run-status.ts";
 import { listRunInstructions, type RunInstructions } from "../state/manual-run-instructions.ts";
 import type { Session } from "../state/session.ts";
@@ -18,8 +19,6 @@ const RERUN_RESULT_MESSAGES: Readonly<
   unchanged: "was not changed",
 };
 
-const MAX_RUNS = 100;
-
 interface RunAgainDialogProps {
   readonly session: Session;
   /** The runs to reopen: failed runs, or a single successful one. */
@@ -29,17 +28,22 @@ interface RunAgainDialogProps {
 
 export function RunAgainDialog({ session, runs: initialRuns, onClose }: RunAgainDialogProps) {
   // Take a snapshot, because the list keeps refreshing while the dialog is open.
-  const { current: runs } = useRef(initialRuns.slice(0, MAX_RUNS));
+  const { current: runs } = useRef(initialRuns);
   const selectedRuns = useSignal<ReadonlySet<Run>>(new Set(runs));
   const rerunResults = useSignal<RunManyAgainAnswer["runs"] | null>(null);
   const force = runs.some(({ state }) => state === "succeeded");
   const submit = async (_form: FormData, requestId: string) => {
     const requestedRuns = [...selectedRuns.value].map(({ job, occurrence }) => ({ job, occurrence }));
-    const response = await session.api.send<RunManyAgainAnswer>(requestId, "POST", "/v1/tasks/again", {
-      runs: requestedRuns,
-      ...(force && { force }),
-    });
-    rerunResults.value = response.runs;
+    const results: RunManyAgainAnswer["runs"] = [];
+    // The service identifies a request by its ID and body, so the batches can share an ID.
+    for (const batch of splitIntoBatches(requestedRuns)) {
+      const response = await session.api.send<RunManyAgainAnswer>(requestId, "POST", "/v1/tasks/again", {
+        runs: batch,
+        ...(force && { force }),
+      });
+      results.push(...response.runs);
+    }
+    rerunResults.value = results;
   };
   const hasRerunResults = rerunResults.value !== null;
   const findResult = ({ job, occurrence }: Run) =>

@@ -2,6 +2,7 @@ import { useSignal } from "@preact/signals";
 import { now } from "../api/server-clock.ts";
 import { Chart } from "../components/chart.tsx";
 import { dateTimeFormat, formatDuration, pluralize } from "../components/formatters.ts";
+import { JobLockLinks } from "../components/job-lock-links.tsx";
 import { LatestRun, Problem, ScheduleText } from "../components/job-table.tsx";
 import { ToggleGroup } from "../components/list-controls.tsx";
 import { RunCalendar } from "../components/run-calendar.tsx";
@@ -20,7 +21,7 @@ import {
   formatSlotTime,
 } from "../state/run-calendar-grid.ts";
 import type { Session } from "../state/session.ts";
-import { hrefFor, linkTo } from "../state/url-hash-router.ts";
+import { hrefFor } from "../state/url-hash-router.ts";
 
 const POLL_OPTIONS = { pollIntervalMs: 10_000, minIntervalMs: 2000 };
 const UNIT_OPTIONS = [
@@ -53,7 +54,7 @@ export function JobView({ session, name }: { session: Session; name: string }) {
             ) : (
               <>
                 <Problem job={data} />
-                <JobSummary history={data} name={name} />
+                <JobSummary session={session} history={data} name={name} />
                 <RunHistory runs={data.runs} session={session} />
               </>
             )}
@@ -65,7 +66,7 @@ export function JobView({ session, name }: { session: Session; name: string }) {
   );
 }
 
-function JobSummary({ history, name }: { history: JobDetails; name: string }) {
+function JobSummary({ session, history, name }: { session: Session; history: JobDetails; name: string }) {
   return (
     <dl class="facts">
       <DetailItem name="Latest run">
@@ -81,7 +82,7 @@ function JobSummary({ history, name }: { history: JobDetails; name: string }) {
         <ScheduleText {...history} />
       </DetailItem>
       <DetailItem name="Lock">
-        <a {...linkTo("locks", `cron:${name}`)}>View lock</a>
+        <JobLockLinks session={session} job={name} runs={history.runs} />
       </DetailItem>
     </dl>
   );

@@ -1,4 +1,5 @@
 import { useSignal } from "@preact/signals";
+import { canAccessPrefix } from "../../../protocol/allowed-lock-names.ts";
 import { formatCount, pluralize } from "../components/formatters.ts";
 import { JobTable } from "../components/job-table.tsx";
 import { Pager, SearchField, usePagination } from "../components/list-controls.tsx";
@@ -31,7 +32,8 @@ export function JobsView({ session }: { session: Session }) {
         <PageTitle>Jobs</PageTitle>
         {failedRuns.length > 0 && (
           <button type="button" onClick={() => (runsToRerun.value = failedRuns)}>
-            Run {pluralize(failedRuns.length, "failed job")} again…
+            Run {pluralize(failedRuns.length, "failed job")}
+            {!jobsQuery.data.value?.hasAllProblems && " on this page"} again…
           </button>
         )}
       </div>
@@ -41,8 +43,18 @@ export function JobsView({ session }: { session: Session }) {
       <QueryResult from={jobsQuery} rows={6}>
         {(data) => (
           <>
+            {data.laterProblemCount > 0 && (
+              <p class="notice" data-tone="warn">
+                Later pages have {pluralize(data.laterProblemCount, "more job")} with problems.
+              </p>
+            )}
             {data.rows.length === 0 ? (
-              <NoResults isFiltered={prefix !== ""} first={pageCursor === undefined} page={data} />
+              <NoResults
+                session={session}
+                isFiltered={prefix !== ""}
+                first={pageCursor === undefined}
+                page={data}
+              />
             ) : (
               <JobTable rows={data.rows} />
             )}
@@ -74,15 +86,23 @@ function summarizePage({ rows, cursor }: JobList, pageIndex: number): string {
 }
 
 interface NoResultsProps {
+  readonly session: Session;
   readonly isFiltered: boolean;
   readonly first: boolean;
   readonly page: JobList;
 }
 
-function NoResults({ isFiltered, first: isFirstPage, page }: NoResultsProps) {
+function NoResults({ session, isFiltered, first: isFirstPage, page }: NoResultsProps) {
   if (page.cursor !== undefined) return <EmptyState title="No jobs on this page. Try the next page." />;
+  if (!isFirstPage) return <EmptyState title="No more jobs." />;
+  if (!canAccessPrefix(session.me, "cron:"))
+    return (
+      <EmptyState title={`No ${isFiltered ? "matching " : ""}jobs that your key can access.`}>
+        To see a job, your key needs a prefix that covers its lock's name, which is "cron:" and the job's
+        name.
+      </EmptyState>
+    );
   if (isFiltered) return <EmptyState title="No jobs match this prefix." />;
-  if (!isFirstPage) return <EmptyState title="There are no longer any jobs on this page." />;
   return (
     <EmptyState title="No jobs have run yet.">
       <div>
