@@ -7,16 +7,12 @@ interface ClearOnceKeyDialogProps {
   readonly session: Session;
   readonly report: ExplainedKey;
   readonly onClose: () => void;
-  readonly onResult: (result: ForgetResult) => void;
+  readonly onResult: (result: ForgetResult, report: ExplainedKey) => void;
 }
 
 /** Clears only the displayed attempt, so if the key runs again while the user types, the new result isn't cleared. */
-export function ClearOnceKeyDialog({
-  session,
-  report: { key, fence },
-  onClose,
-  onResult,
-}: ClearOnceKeyDialogProps) {
+export function ClearOnceKeyDialog({ session, report, onClose, onResult }: ClearOnceKeyDialogProps) {
+  const { key, fence } = report;
   const clearOnceKey = async (form: FormData, requestId: string) => {
     const reason = String(form.get("reason")).trim();
     const { state } = await session.api.send<{ state: ForgetResult }>(requestId, "POST", "/v1/once/forget", {
@@ -25,7 +21,7 @@ export function ClearOnceKeyDialog({
       fence,
       ...(reason !== "" && { reason }),
     });
-    onResult(state);
+    onResult(state, report);
   };
   return (
     <FormDialog

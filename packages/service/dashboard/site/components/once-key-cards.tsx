@@ -10,9 +10,11 @@ import { useEffect, useRef } from "preact/hooks";
 import { canReadOnceKey, loadOnceKey } from "../state/load-once-key.ts";
 import { usePoller } from "../state/poller.ts";
 import type { Session } from "../state/session.ts";
+import { route } from "../state/url-hash-router.ts";
 import { ClearOnceKeyDialog } from "./clear-once-key-dialog.tsx";
 import { useFormSubmit } from "./form-dialog.tsx";
 import { formatCount } from "./formatters.ts";
+import { OnceKeyHolder } from "./once-key-holder.tsx";
 import { type IconSpec, RUN_ICONS, StatusLabel } from "./status-icons.tsx";
 import { AbsoluteTime, RelativeTime } from "./time-and-lock-labels.tsx";
 import { DetailItem, ErrorNotice } from "./ui-primitives.tsx";
@@ -48,10 +50,10 @@ function OnceKeyCards({ session, keys, version, children }: OnceKeyListProps) {
     loadedVersionRef.current = version;
   }, [version]);
   const keyToClear = useSignal<ExplainedKey | null>(null);
-  const forgetResult = useSignal<ForgetResult | null>(null);
+  const lastClear = useSignal<ClearAttempt | null>(null);
   return (
     <>
-      <ForgetResultMessage answer={forgetResult.value} />
+      <ForgetResultMessage answer={resultIfCurrent(lastClear.value, keyReportsQuery.data.value ?? [])} />
       <ErrorNotice error={keyReportsQuery.error.value} />
       {keyReportsQuery.data.value?.length === 0 && children}
       {keyReportsQuery.data.value?.map((report) => (
@@ -67,15 +69,33 @@ function OnceKeyCards({ session, keys, version, children }: OnceKeyListProps) {
           session={session}
           report={keyToClear.value}
           onClose={() => (keyToClear.value = null)}
-          onResult={(state) => {
+          onResult={(result, report) => {
             keyToClear.value = null;
-            forgetResult.value = state;
+            lastClear.value = { result, report };
             keyReportsQuery.poke();
           }}
         />
       )}
     </>
   );
+}
+
+interface ClearAttempt {
+  readonly result: ForgetResult;
+  /** The key as the dialog showed it. */
+  readonly report: ExplainedKey;
+}
+
+/** Returns `null` once a later call has made the result's message untrue. */
+function resultIfCurrent(
+  lastClear: ClearAttempt | null,
+  reports: readonly ExplainedKey[],
+): ForgetResult | null {
+  if (lastClear === null) return null;
+  const { result, report } = lastClear;
+  const laterCall = reports.find(({ key, fence }) => key === report.key && fence !== report.fence);
+  if (laterCall === undefined || result === "changed") return result;
+  return result === "running" && laterCall.state === "running" ? result : null;
 }
 
 function ForgetResultMessage({ answer: result }: { answer: ForgetResult | null }) {
@@ -110,6 +130,8 @@ function OnceKeyCard({
 }) {
   const { key, state, attempts, startedAt, endedAt, keptUntil, error, fence, meaning, retryStatus } = report;
   const [label, icon] = STATE_LABELS[state];
+  // A lock's page already shows the holder.
+  const showsHolder = state === "running" && route.value.view !== "lock";
   const willRetryFail = retryStatus !== undefined && retryStatus >= 400;
   return (
     <section class="card once-key" aria-label="Once key">
@@ -135,6 +157,7 @@ function OnceKeyCard({
         <DetailItem name="State">
           <StatusLabel mark={willRetryFail ? RUN_ICONS.abandoned : icon} text={label} />
         </DetailItem>
+        {showsHolder && <OnceKeyHolder session={session} onceKey={key} key={fence} />}
         <TimestampDetailItem name="Started" at={startedAt} />
         <TimestampDetailItem name="Ended" at={endedAt} />
         <DetailItem name="Attempts">{formatCount(attempts)}</DetailItem>

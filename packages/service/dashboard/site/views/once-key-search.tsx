@@ -35,6 +35,8 @@ export function OnceView({ session }: { session: Session }) {
 
 function SearchByKey({ session }: { session: Session }) {
   const { key = "" } = viewParams.value;
+  // Pasting often adds spaces, but a key can also contain them, so look up both forms.
+  const keys = [...new Set([key, key.trim()].flatMap(candidateOnceKeys))];
   return (
     <>
       <search>
@@ -46,7 +48,7 @@ function SearchByKey({ session }: { session: Session }) {
         />
       </search>
       {key !== "" && (
-        <SearchResults session={session} keys={candidateOnceKeys(key)}>
+        <SearchResults session={session} keys={keys}>
           The key is new, expired, or cleared, so the next call will run. Keys used with isFirst aren't shown.
         </SearchResults>
       )}
@@ -67,7 +69,7 @@ function SearchByRequest({ session }: { session: Session }) {
         "insecure",
         "This search requires HTTPS or localhost, because the browser can't hash the Caller value otherwise.",
       );
-    keys.value = await possibleOnceKeys(String(form.get("caller")), String(form.get("key")));
+    keys.value = await possibleOnceKeys(String(form.get("caller")), String(form.get("key")).trim());
   });
   return (
     <>
