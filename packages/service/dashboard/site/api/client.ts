@@ -170,13 +170,5 @@ async function toApiError(response: Response): Promise<ApiError> {
   const problemBody = (await response.json().catch(() => null)) as Partial<ProblemBody> | null;
   const problemText =
     problemBody?.detail ?? problemBody?.title ?? `The service returned HTTP ${response.status}.`;
-  const fieldErrorsText = (problemBody?.errors ?? [])
-    .map(({ field, detail }) => ` ${field} ${detail}`)
-    .join("");
-  return new ApiError(
-    response.status,
-    problemBody?.code ?? "unknown",
-    `${problemText}${fieldErrorsText}`,
-    retryAfterMs,
-  );
+  return new ApiError(response.status, problemBody?.code ?? "unknown", problemText, retryAfterMs);
 }

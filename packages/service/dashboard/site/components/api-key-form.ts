@@ -1,3 +1,4 @@
+import { LIMITS } from "@holdfast/sdk/commands";
 import { useLayoutEffect, useRef } from "preact/hooks";
 import type { CreatedKey, CreateKeyRequest, Scope } from "../../../protocol/index.ts";
 import { newRequestId } from "../api/client.ts";
@@ -19,7 +20,7 @@ interface Submission extends UnseenRequest {
  * key. Editing them or closing the form withdraws it, so a lost response leaves no key that nobody has seen.
  */
 export function useKeyCreation(
-  { api, tenant }: Session,
+  { api, tenant, me }: Session,
   onCreated: (key: CreatedKey) => void,
 ): (form: FormData) => Promise<void> {
   const latest = useRef<Submission | undefined>(undefined);
@@ -31,7 +32,7 @@ export function useKeyCreation(
   return async (form) => {
     const formText = JSON.stringify([...form]);
     if (latest.current?.formText !== formText) {
-      const [id, body] = [newRequestId(), requestFromForm(form, tenant)];
+      const [id, body] = [newRequestId(), requestFromForm(form, tenant, me.prefixes)];
       abandon();
       latest.current = { formText, id, body, ...trackUnseenRequest(api, id, "/v1/keys/withdraw") };
     }
@@ -43,7 +44,7 @@ export function useKeyCreation(
   };
 }
 
-function requestFromForm(form: FormData, tenant: string) {
+function requestFromForm(form: FormData, tenant: string, ownPrefixes: readonly string[]) {
   const readNumber = (name: string) => Number(form.get(name)) || undefined;
   const [maxTtlSeconds, requests, expiresInDays] = ["maxTtl", "requests", "days"].map(readNumber);
   const label = String(form.get("label")).trim();
@@ -51,11 +52,13 @@ function requestFromForm(form: FormData, tenant: string) {
   const scopes = form.getAll("scopes") as Scope[];
   if (scopes.length === 0) throw new FormError("Choose at least one scope.");
   const prefixes = parsePrefixes(String(form.get("prefixes")));
+  if (prefixes.length === 0 && ownPrefixes.length === 0)
+    throw new FormError("Your token has no prefixes to give a key.");
   return {
     label,
     scopes,
     tenant: tenant || undefined,
-    prefixes: prefixes.length === 0 ? undefined : prefixes,
+    prefixes: prefixes.length === 0 ? ownPrefixes : prefixes,
     maxTtlMs: maxTtlSeconds && maxTtlSeconds * 1000,
     rateLimit: requests && { requests, windowMs: 60_000 },
     expiresAt: expiresInDays && Date.now() + expiresInDays * DAY_MS,
@@ -78,5 +81,8 @@ function parsePrefixes(text: string): string[] {
       `Put each prefix on its own line, without a comma, semicolon, space, or quote. ${literalHint}`,
     );
   if (prefixes.length > MAX_PREFIXES) throw new FormError(`A key can have up to ${MAX_PREFIXES} prefixes.`);
+  const maxLength = LIMITS.nameLength.max;
+  if (prefixes.some((prefix) => prefix.length > maxLength))
+    throw new FormError(`A prefix can have up to ${maxLength} characters.`);
   return prefixes;
 }

@@ -122,9 +122,15 @@ function KeyTable({ keys, onRevoke }: { keys: readonly KeyInfo[]; onRevoke: (key
             <ExpiredFlag expiresAt={key.expiresAt} />
             <TenantLabel tenant={key.tenant} />
             <code class="small muted block">{key.shown}</code>
-            <span class="narrow muted small">
-              <RelativeTime at={key.lastUsedAt} none="never" />
-            </span>
+            <div class="narrow muted small">
+              <div>
+                Prefixes: <PrefixList prefixes={key.prefixes} />
+              </div>
+              <div>Limits: {describeLimits(key)}</div>
+              <div>
+                Last used: <RelativeTime at={key.lastUsedAt} none="never" />
+              </div>
+            </div>
           </th>
           <td>
             {key.scopes.map((scope) => (
@@ -134,11 +140,7 @@ function KeyTable({ keys, onRevoke }: { keys: readonly KeyInfo[]; onRevoke: (key
             ))}
           </td>
           <td class="wide actor">
-            {key.prefixes.map((prefix) => (
-              <div key={prefix}>
-                {prefix === "" ? <span class="muted">all</span> : <SafeText value={prefix} />}
-              </div>
-            ))}
+            <PrefixList prefixes={key.prefixes} />
           </td>
           <td class="wide small">{describeLimits(key)}</td>
           <td class="wide small">{formatDate(key.createdAt)}</td>
@@ -158,6 +160,19 @@ function KeyTable({ keys, onRevoke }: { keys: readonly KeyInfo[]; onRevoke: (key
         </tr>
       ))}
     </Table>
+  );
+}
+
+function PrefixList({ prefixes }: Pick<KeyInfo, "prefixes">) {
+  if (prefixes.includes("")) return <span class="muted">all</span>;
+  return (
+    <>
+      {prefixes.map((prefix) => (
+        <div key={prefix}>
+          <SafeText value={prefix} />
+        </div>
+      ))}
+    </>
   );
 }
 
