@@ -70,6 +70,8 @@ async function startDashboardFixture(stack: AsyncDisposableStack) {
     async createKey(...scopes: string[]): Promise<{ key: string }> {
       return (await call("POST", "/v1/keys", { label: scopes.join(" "), scopes })).json;
     },
+    /** Sends a command to the database. */
+    command: (...command: Parameters<typeof gateway.command>) => gateway.command(...command),
     /** Deletes all data. */
     clear: () => gateway.command("FLUSHALL"),
     startQuorumService: () => startQuorumService(gateway.url),
@@ -198,7 +200,7 @@ async function instrumentPage(page: Page) {
 vi.setConfig({ testTimeout: 120_000 });
 
 /** Tests share the `scene` fixture. Each gets its own tab: a Playwright `page`, plus user actions in `visit`. */
-export const test = base
+const testWithFixtures = base
   // biome-ignore lint/correctness/noEmptyPattern: Vitest reads what a fixture needs from this pattern.
   .extend("scene", { scope: "file" }, async ({}, { onCleanup }) => {
     const stack = new AsyncDisposableStack();
@@ -216,5 +218,10 @@ export const test = base
     });
     return tab;
   })
-  .extend("page", ({ visit }) => visit.page)
-  .skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI));
+  .extend("page", ({ visit }) => visit.page);
+
+const lacksChromium = chromiumPath() === null && !process.env.CI;
+export const quickTest = testWithFixtures.skipIf(lacksChromium);
+
+/** Like `quickTest`, but only runs nightly. */
+export const test = testWithFixtures.skipIf(lacksChromium || !RUNS_ALL_TESTS);
