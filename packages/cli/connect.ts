@@ -12,6 +12,7 @@ import {
 import { trackBackgroundWork, waitAtMost } from "./background-work.ts";
 import { type DoctorDatabase, restDatabase, tcpDatabase } from "./doctor/database-client.ts";
 import { EXIT, Failure, usageError } from "./failures-and-exit-codes.ts";
+import { databaseForceRelease, type ForceRelease, serviceForceRelease } from "./force-release.ts";
 import { useProxy } from "./http-proxy.ts";
 import { checkConnectionValue, type Environment, loadEnvironment } from "./load-environment.ts";
 import { databaseOnceKeys, type OnceKeys, serviceOnceKeys } from "./manage-once-keys.ts";
@@ -27,11 +28,7 @@ export interface Connection {
   /** Job records, stored alongside the locks. */
   readonly jobs: CronCommands;
   readonly once: OnceKeys;
-  /**
-   * Revokes a lock's leases, optionally only those with the given fencing tokens. Returns false if there were none. The
-   * lock service records the reason.
-   */
-  breakLock(name: string, reason: string, fences?: readonly number[]): Promise<boolean>;
+  readonly breakLock: ForceRelease;
   /** Registers background work to await before exiting. */
   keep(work: Promise<unknown>): void;
 }
@@ -104,7 +101,7 @@ async function openBackend(
       jobs,
       once: databaseOnceKeys(jobs),
       end: closeStore,
-      breakLock: (name, _reason, fences) => forceRelease(locks, name, fences),
+      breakLock: databaseForceRelease(locks, store, namespace),
     };
   };
   const serviceCredentials = withConfigErrors(() =>
@@ -169,26 +166,6 @@ function createServiceBackend(
     jobs: cronCommands(client),
     once: serviceOnceKeys(client),
     end: () => client.close().catch(() => {}),
-    // Only the lock service's history stores reasons.
-    breakLock: (name, reason, fences) =>
-      forceRelease(createClient({ url, token, fetch: fetchWithBreakReason(reason) }), name, fences),
+    breakLock: serviceForceRelease(url, token),
   };
-}
-
-async function forceRelease(locks: Locks, name: string, fences?: readonly number[]): Promise<boolean> {
-  if (fences === undefined) return locks.forceRelease(name);
-  const releaseResults = await Promise.all(fences.map((fence) => locks.forceRelease(name, { fence })));
-  return releaseResults.includes(true);
-}
-
-function fetchWithBreakReason(reason: string): typeof globalThis.fetch {
-  return (input, init) =>
-    fetch(
-      input,
-      init?.method === "DELETE" ? { ...init, body: JSON.stringify({ ...readBody(init), reason }) } : init,
-    );
-}
-
-function readBody({ body }: RequestInit): object {
-  return typeof body === "string" ? JSON.parse(body) : {};
 }

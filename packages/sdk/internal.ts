@@ -2,8 +2,8 @@
 // code, so add one only if no public export will do.
 
 export { type ClientInternals, clientInternals } from "./client/client-internals.ts";
-export { pagePath } from "./client/transport/build-requests.ts";
-export { readLockPage } from "./client/transport/parse-responses.ts";
+export { lockPath, pagePath } from "./client/transport/build-requests.ts";
+export { readForceRelease, readLockPage } from "./client/transport/parse-responses.ts";
 export type { ServiceResponse } from "./client/transport/transport.ts";
 export { onAbort } from "./core/abort-signals.ts";
 export { MIN_TTL_MS, READ_ONLY_FENCE } from "./core/argument-limits.ts";
@@ -19,7 +19,7 @@ export { ignoreUnreadable } from "./core/commands/lock-scripts.ts";
 export { hasCode, REFUSAL_REASONS } from "./core/errors.ts";
 export { notify } from "./core/events.ts";
 export { ATTEMPT_ID_KEY } from "./core/kinds/acquire-all.ts";
-export { INSPECT_LIMIT, toInspection } from "./core/kinds/lock-inspection.ts";
+export { hasUnlistedHolders, INSPECT_LIMIT, toInspection } from "./core/kinds/lock-inspection.ts";
 export { HeldLease } from "./core/lease/held-lease.ts";
 export { createCleanUp } from "./core/lease/orphan-cleanup.ts";
 export { buildLockKeys } from "./core/lock-names-and-keys.ts";

@@ -117,6 +117,18 @@ onRealEngine("holdfast ls, inspect, break, history", (fixture) => {
     await (await next).release();
   });
 
+  it("inspect shows readers and writers without weights", async () => {
+    const name = fixture.name();
+    const { locks } = fixture.client();
+    const lease = await locks.readWrite(name).write.acquire();
+    const next = fixture.client().locks.readWrite(name).read.acquire();
+    await vi.waitFor(async () => expect((await locks.inspect(name)).waiting).toBe(1), WAIT_OPTIONS);
+    const { out } = await cli.run(["inspect", name]);
+    expect(out).toMatch(/\n\w{10} +writer +- +\d+ .*\n\w{10} +1 +reader +- /s);
+    await lease.release();
+    await (await next).release();
+  });
+
   it("break requires a reason and confirmation, and with --fence releases only the matching lease", async () => {
     const name = fixture.name();
     const { locks } = fixture.client();

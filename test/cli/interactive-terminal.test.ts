@@ -3,6 +3,7 @@ import { beforeEach, describe, expect, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { onceKeyOfRequest } from "../../packages/sdk/http/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
+import { KEY, startService } from "../client/start-lock-service.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 import { setupCli, WAIT_OPTIONS } from "./cli.ts";
 
@@ -119,6 +120,27 @@ onRealEngine("the holdfast CLI in a terminal", (fixture) => {
     expect((await again.ended).out).toContain(`Broken: "${name}".`);
     expect((await locks.inspect(name)).held).toBe(false);
   });
+
+  it.each(["a database", "the service"])(
+    "`break` releases more than 100 holders through %s, and spares one that came during its prompt",
+    async (backend) => {
+      await using service = backend === "the service" ? await startService({ history: {} }) : undefined;
+      const name = fixture.name();
+      const locks = service?.directLocks ?? fixture.client().locks;
+      const pool = locks.semaphore(name, { permits: 150 });
+      for (let i = 0; i < 130; i++) await pool.acquire({ ttlMs: 600_000 });
+      const asking = cli.start(["break", name, "--reason", "they hang"], {
+        wrapCommand: atTerminal("holdfast"),
+        ...(service && { env: { HOLDFAST_URL: service.url, HOLDFAST_API_KEY: KEY } }),
+      });
+      await asking.waitForOutput("[y/N]");
+      const { fence } = await pool.acquire();
+      asking.child.stdin?.write("y\n");
+      const { out } = await asking.ended;
+      expect((await locks.inspect(name)).holders.map((holder) => holder.fence)).toEqual([fence]);
+      expect(out).toContain("and 30 more permits");
+    },
+  );
 
   it("`break --forget-request` hides the typed credential, and deletes only the result shown in its prompt", async () => {
     const once = createOnce({ store: restStore({ url: fixture.gateway.url, token: TOKEN }) });

@@ -1,6 +1,7 @@
 import type { Command } from "commander";
 import { withConnection } from "../connect.ts";
 import { usageError } from "../failures-and-exit-codes.ts";
+import type { LeaseSelection } from "../force-release.ts";
 import { formatLock } from "../output/locks.ts";
 import { escapeUnprintable, print, printMessage } from "../output/terminal-text.ts";
 import { addConnectionOptions, integerParser } from "./common-options.ts";
@@ -14,7 +15,7 @@ interface ForgetKeyOptions {
 }
 
 const EXAMPLES = `
-Shows the lock's leases, asks for confirmation, and revokes only the leases shown, so a newer holder keeps the lock.
+Shows the lock's leases, asks for confirmation, and revokes the leases that it had then, so a newer holder keeps the lock.
 With --yes, revokes all leases, or only the one selected by --fence. The holder finds out on its next request. Until
 then, only the fencing token prevents stale writes.
 
@@ -66,18 +67,23 @@ export function breakCommand(parent: Command): void {
 function breakNamedLock(name: string, options: BreakOptions): Promise<void> {
   const { reason, fence, yes, json } = options;
   return withConnection(options, async ({ locks, breakLock, once }) => {
-    let fences = fence === undefined ? undefined : [fence];
+    let selection: LeaseSelection = { fence };
+    let wasHeld = true;
     if (!yes) {
       const inspection = await locks.inspect(name);
-      if (inspection.held)
-        await confirm(`${formatLock(inspection)}\n\nForce release "${escapeUnprintable(name)}"?`);
-      // Another client may have acquired the lock during the prompt, so revoke only the leases shown.
-      fences ??= inspection.holders.map((holder) => holder.fence);
+      const { holders, lastFence } = inspection;
+      wasHeld = inspection.held;
+      if (wasHeld) await confirm(`${formatLock(inspection)}\n\nForce release "${escapeUnprintable(name)}"?`);
+      // Another client may have acquired the lock during the prompt, so spare later leases.
+      if (fence === undefined)
+        selection = holders.length > 1 ? { maxFence: lastFence } : { fence: holders[0]?.fence };
     }
-    const broken = await breakLock(name, reason, fences);
+    const broken = wasHeld && (await breakLock(name, reason, selection));
     if (json) return print(JSON.stringify({ name, broken }, undefined, 2));
     if (broken) return print(escapeUnprintable(`Broken: "${name}".`));
-    if (fences?.length) return print("Nothing was released: that lease has already ended.");
+    if (selection.maxFence !== undefined)
+      return print("Nothing was released: those leases have already ended.");
+    if (selection.fence !== undefined) return print("Nothing was released: that lease has already ended.");
     print(escapeUnprintable(`"${name}" was not held.`));
     // Lookup errors are ignored so that this hint can't change the exit code.
     for (const { key, state, retryStatus } of await findOnceKeys(once, name).catch(() => []))

@@ -1,4 +1,5 @@
 import type { Holder, Inspection, Waiter } from "@holdfast/sdk";
+import { hasUnlistedHolders } from "@holdfast/sdk/internal";
 import { formatDuration, formatTable, formatTimestamp } from "./terminal-text.ts";
 
 /** Formats a lock for the stable `--json` output. Times are ISO 8601, from the local clock. */
@@ -41,7 +42,12 @@ export function formatLocks(locks: readonly Inspection[]): string {
     const [firstHolder] = holders;
     const latestExpiry = Math.max(...holders.map(({ expiresAt }) => expiresAt));
     const holderColumns = firstHolder
-      ? [timeSince(firstHolder.since), timeUntil(latestExpiry), describeHolder(firstHolder.metadata)]
+      ? [
+          timeSince(firstHolder.since),
+          // Unlisted holders expire last.
+          `${hasUnlistedHolders(lock) ? "at least " : ""}${timeUntil(latestExpiry)}`,
+          describeHolders(holders),
+        ]
       : ["-", "-", "-"];
     return [name, kind, formatLockState(lock), formatWaiterCount(lock), ...holderColumns];
   });
@@ -50,6 +56,9 @@ export function formatLocks(locks: readonly Inspection[]): string {
 
 export function formatLock(lock: Inspection): string {
   const { name, kind = "-", lastFence, holders, waiters, waiting } = lock;
+  // A writer's weight is the lock's whole capacity, which would only confuse.
+  const modeColumns = ({ mode, weight }: Holder | Waiter) =>
+    kind === "readwrite" ? [mode === "shared" ? "reader" : "writer", "-"] : [mode, weight];
   const sections = [
     formatTable(
       ["NAME", "KIND", "STATE", "LAST FENCE"],
@@ -61,13 +70,12 @@ export function formatLock(lock: Inspection): string {
       formatTable(
         ["HOLDER", "MODE", "WEIGHT", "FENCE", "HELD FOR", "FREE IN", "RENEWED", "METADATA"],
         holders.map((holder) => {
-          const { hash, mode, weight, fence, since, expiresAt, metadata } = holder;
+          const { hash, fence, since, expiresAt, metadata } = holder;
           const renewedAt = holder.renewedAt;
           const renewedText = renewedAt === undefined ? "never" : `${timeSince(renewedAt)} ago`;
           return [
             shortHash(hash),
-            mode,
-            weight,
+            ...modeColumns(holder),
             fence,
             timeSince(since),
             timeUntil(expiresAt),
@@ -77,16 +85,17 @@ export function formatLock(lock: Inspection): string {
         }),
       ),
     );
+  if (hasUnlistedHolders(lock)) sections.push(describeUnlistedHolders(lock));
   if (waiters.length > 0)
     sections.push(
       formatTable(
         ["WAITER", "PLACE", "MODE", "WEIGHT", "WAITS FOR", "METADATA"],
-        waiters.map(({ hash, position, mode, weight, since, metadata, gone }) => {
+        waiters.map((waiter) => {
+          const { hash, position, since, metadata, gone } = waiter;
           return [
             shortHash(hash),
             gone ? `${position} (gone)` : position,
-            mode,
-            weight,
+            ...modeColumns(waiter),
             timeSince(since),
             formatMetadata(metadata),
           ];
@@ -95,6 +104,13 @@ export function formatLock(lock: Inspection): string {
     );
   if (waiting > waiters.length) sections.push(`and ${waiting - waiters.length} more waiters`);
   return sections.join("\n\n");
+}
+
+/** An inspection has the unlisted holders' total weight, but not their number. */
+function describeUnlistedHolders({ kind, used, holders }: Inspection): string {
+  const weight = holders.reduce((rest, holder) => rest - holder.weight, used);
+  const plural = weight === 1 ? "" : "s";
+  return `and ${weight} more ${kind === "readwrite" ? `reader${plural}` : `permit${plural} in use by unlisted holders`}`;
 }
 
 /** Waiters that disconnected or timed out (`gone`) stay queued until their turn, so they're counted separately. */
@@ -113,9 +129,10 @@ function formatLockState({ held, kind, used, capacity, holders }: Inspection): s
 }
 
 /** Formats the host and PID that the CLI stores in lease metadata. */
-function describeHolder(metadata: unknown): string {
-  const { host, pid } = (metadata ?? {}) as { host?: unknown; pid?: unknown };
-  return typeof host === "string" ? `${host}${typeof pid === "number" ? `:${pid}` : ""}` : "-";
+function describeHolders(holders: readonly Holder[]): string {
+  const { host, pid } = (holders[0]?.metadata ?? {}) as { host?: unknown; pid?: unknown };
+  if (typeof host !== "string") return "-";
+  return `${host}${typeof pid === "number" ? `:${pid}` : ""}${holders.length > 1 ? " and others" : ""}`;
 }
 
 function shortHash(hash: string): string {

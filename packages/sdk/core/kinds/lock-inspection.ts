@@ -86,6 +86,13 @@ export function toInspection(name: string, reply: InspectReply, nowEpochMs: numb
 
 export const INSPECT_LIMIT = 100;
 
+/** Whether an inspection reached its limit before it listed every holder. */
+export function hasUnlistedHolders({ used, holders }: Inspection | InspectReply): boolean {
+  return (
+    holders.length >= INSPECT_LIMIT && holders.map(({ weight }) => weight).reduce((a, b) => a + b) < used
+  );
+}
+
 /** Options for `locks.list`. */
 export interface ListOptions {
   /** Filters locks by name prefix. Default: all locks. */
