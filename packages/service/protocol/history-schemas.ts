@@ -39,6 +39,12 @@ export const lockEvent = z
     heldMs: durationMsSchema.optional(),
     expiresAt: timestampSchema.optional(),
     reason: z.string().optional(),
+    alreadyReported: z
+      .literal(true)
+      .optional()
+      .describe(
+        "Set if an earlier event reported this lease's loss, such as when a force-released holder finds out.",
+      ),
   })
   .openapi("LockEvent") satisfies z.ZodType<LockEventBody>;
 
@@ -69,7 +75,7 @@ export const overviewResponse = z
         at: timestampSchema,
         grants: z.int().min(0),
         contended: z.int().min(0).describe("Acquisitions that had to wait, plus waits that timed out."),
-        losses: z.int().min(0),
+        losses: z.int().min(0).describe("Leases that expired, were lost, or were force-released."),
         waitP50Ms: durationMsSchema.optional(),
         waitP99Ms: durationMsSchema.optional(),
       }),
@@ -115,7 +121,7 @@ export const stuckResponse = z
       ...listFreshnessFields,
     }),
     losses: topTenArray(lockEvent).describe(
-      "Leases that expired or were lost while in use, and force-released locks. Newest first.",
+      "Leases that expired or were lost while in use, or were force-released. Newest first.",
     ),
     jobs: z.object({
       total: z.int().min(0),

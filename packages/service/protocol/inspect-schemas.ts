@@ -131,6 +131,11 @@ export const lockInspectionSchema = z
     capacity: z.int().min(0),
     used: z.int().min(0).describe("The sum of the holders' weights."),
     holders: z.array(holderSchema).describe("The first 100 holders."),
+    unlistedHolders: z
+      .int()
+      .min(1)
+      .optional()
+      .describe("How many holders don't fit in `holders`. Omitted if it lists them all."),
     waiters: z.array(waiterSchema).describe("The first 100 waiters. `waiting` has the total count."),
     waiting: z.int().min(0),
     lastFence: z.int().min(0),
@@ -163,7 +168,10 @@ export const lockRowSchema = z
         "How many of the first 100 waiters are stale (disconnected or timed out). Only set in sorted lists, for the 50 longest queues and up to 500 more with waits over a minute. Omitted if unknown.",
       ),
     lastFence: z.int().min(0),
-    holder: z.object(holderFields).optional().describe("The first holder."),
+    holder: z
+      .object(holderFields)
+      .optional()
+      .describe("The first holder, or one that matches the `holder` filter."),
     waitingSince: timestampSchema
       .optional()
       .describe(
@@ -188,7 +196,7 @@ export const listFreshnessFields = {
   complete: z
     .boolean()
     .describe(
-      "False if locks may be missing, either because there are more than 50,000 or because no recent database scan has finished. The scan finds locks that SDKs acquire without going through this service.",
+      "False if locks may be missing, either because there are more than 50,000 or because no recent database scan has finished. The scan finds locks that SDKs acquire without going through this service. Also false if the `holder` filter skipped holders: it searches up to 1,000 shared locks, and 1,000 holders of each.",
     ),
   readAt: timestampSchema.describe("When the locks were read."),
   scannedAt: timestampSchema

@@ -90,6 +90,8 @@ export interface LockEventBody {
   heldMs?: number | undefined;
   expiresAt?: number | undefined;
   reason?: string | undefined;
+  /** Set if an earlier event reported this lease's loss, such as when a force-released holder finds out. */
+  alreadyReported?: true | undefined;
 }
 
 /** The status and title for each error code (RFC 9457). The codes are stable. */

@@ -3,6 +3,7 @@ import { mapPerService } from "../instance/service-state.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
 import { encodeChangedLockNames } from "./changed-locks-message.ts";
 import { counterIncrements } from "./event-counters.ts";
+import { isNewLoss } from "./lost-leases.ts";
 import { EVENT_FIELD } from "./read-stream-entries.ts";
 
 // Setting TTLs on every write would cost two extra commands, so each instance only refreshes them periodically. If
@@ -14,7 +15,6 @@ type Pipeline = ReturnType<TenantContext["db"]["redis"]["pipeline"]>;
 
 /** How often a history's TTL is refreshed. Short TTLs are refreshed more often. */
 const TTL_REFRESH_INTERVAL_MS = 3_600_000;
-const LOSS_EVENT_TYPES: ReadonlySet<HistoryEvent["type"]> = new Set(["expired", "lost", "broken"]);
 const MAX_LOSS_EVENTS = 200;
 
 const getTtlRefreshTimes = /* @__PURE__ */ mapPerService<number>(1000);
@@ -28,7 +28,7 @@ export async function appendEvents(context: TenantContext, events: readonly Hist
   const pipeline = db.redis.pipeline();
   for (const [field, amount] of increments) pipeline.hincrby(keys.counters, field, amount);
   addToStream(context, pipeline, events, shouldRefreshTtl);
-  const lossEvents = events.filter(({ type }) => LOSS_EVENT_TYPES.has(type));
+  const lossEvents = events.filter(isNewLoss);
   for (const event of lossEvents)
     pipeline.xadd(keys.latestLosses, "*", toStreamFields(event), maxLengthOption(MAX_LOSS_EVENTS));
   if (lossEvents.length > 0) pipeline.pexpire(keys.latestLosses, keepMs);

@@ -3,6 +3,7 @@ import type { LockEventBody, OverviewBody } from "../../protocol/index.ts";
 import type { Command } from "../instance/database-replies.ts";
 import { awaitReply, readStoredObject } from "../instance/database-replies.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
+import { isNewLoss } from "./lost-leases.ts";
 
 export const MINUTE_MS = 60_000;
 
@@ -34,7 +35,7 @@ function countEvents(events: readonly LockEventBody[]): MinuteStats {
     contended: countMatching(
       ({ type, waitedMs = 0 }) => type === "timed-out" || (type === "acquired" && waitedMs > 0),
     ),
-    losses: countMatching(({ type }) => type === "lost" || type === "expired"),
+    losses: countMatching(isNewLoss),
     waits: mergeWaits(
       grants.flatMap(({ waitedMs }) => (waitedMs === undefined ? [] : [[waitedMs, 1] as const])),
     ),

@@ -5,12 +5,10 @@ import { mapPerService } from "../instance/service-state.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
 import { recordUsage } from "../inventory/lock-index.ts";
 import { appendEvents } from "./append-to-redis-stream.ts";
+import { deduplicateLosses } from "./lost-leases.ts";
 
 /** The database assigns an event's ID. */
 export type NewEvent = Omit<LockEventBody, "id">;
-
-/** How long duplicate reports of a loss are ignored. */
-const LOSS_DEDUPE_WINDOW_MS = 86_400_000;
 
 /** @param together - Whether the events can be batched with other requests' events and written after this resolves. */
 export async function writeEvents(
@@ -18,7 +16,7 @@ export async function writeEvents(
   reportedEvents: readonly NewEvent[],
   { together = false }: { readonly together?: boolean } = {},
 ): Promise<void> {
-  const events = await withoutDuplicateLosses(context, reportedEvents);
+  const events = await deduplicateLosses(context, reportedEvents);
   for (const event of events)
     notify(context.onEvent, { type: "lock", at: event.at, tenant: context.tenant, event });
   if (events.length === 0 || !context.service.options.hasHistory) return;
@@ -37,26 +35,6 @@ async function writeImmediately(context: TenantContext, events: readonly NewEven
     const reason = databaseProblem(error).logMessage;
     notify(onEvent, { type: "trouble", at, during: "recording", reason, tenant });
   }
-}
-
-/** Both history processing and a paused holder can report the same expiration. */
-async function withoutDuplicateLosses(
-  context: TenantContext,
-  events: readonly NewEvent[],
-): Promise<readonly NewEvent[]> {
-  const { service } = context;
-  const lossEvents = events.filter(
-    ({ type, holder }) => holder !== undefined && (type === "expired" || type === "lost"),
-  );
-  if (lossEvents.length === 0 || !service.options.hasHistory) return events;
-  const { losses: keyPrefix } = context.keys;
-  const pipeline = context.db.redis.pipeline();
-  for (const { holder, name } of lossEvents)
-    pipeline.set(`${keyPrefix}:${holder}:${name}`, "1", { nx: true, px: LOSS_DEDUPE_WINDOW_MS });
-  // If the database doesn't respond, treat every loss as new, so `onEvent` still receives it.
-  const replies = await pipeline.exec<(string | null)[]>().catch(() => lossEvents.map(() => "OK"));
-  const duplicateLosses = new Set(lossEvents.filter((_, i) => replies[i] === null));
-  return events.filter((event) => !duplicateLosses.has(event));
 }
 
 interface WriteBuffer {

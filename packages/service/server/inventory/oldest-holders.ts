@@ -1,5 +1,5 @@
 import type { InspectReply } from "@holdfast/sdk/commands";
-import { INSPECT_LIMIT } from "@holdfast/sdk/internal";
+import { hasUnlistedHolders } from "@holdfast/sdk/internal";
 import { isOldestHolderUnknown, type LockSnapshot } from "./lock-snapshot.ts";
 
 /** Maximum shared locks to inspect, starting with those with the most holders. Each costs a few commands. */
@@ -11,20 +11,23 @@ export function chooseSharedLocksToInspect(locks: readonly LockSnapshot[]): Lock
 }
 
 /** Lists show the holder whose lease expires first, which would hide a stuck holder from alerts and metrics. */
-export function withOldestHolder(
-  lock: LockSnapshot,
-  { holders, used, serverNow }: InspectReply,
-): LockSnapshot {
+export function withOldestHolder(lock: LockSnapshot, reply: InspectReply): LockSnapshot {
   if (!isOldestHolderUnknown(lock)) return lock;
-  const [oldestHolder] = holders.toSorted((a, b) => a.fence - b.fence);
+  const [oldestHolder] = reply.holders.toSorted((a, b) => a.fence - b.fence);
   if (!oldestHolder) return { ...lock, hasOldestHolder: true };
-  const { hash, fence, expiry, mode, metadata } = oldestHolder;
+  return { ...withHolder(lock, oldestHolder, reply), hasOldestHolder: !hasUnlistedHolders(reply) };
+}
+
+/** Makes one of an inspection's holders represent the lock. */
+export function withHolder(
+  lock: LockSnapshot,
+  { hash, fence, expiry, mode, metadata }: InspectReply["holders"][number],
+  { serverNow }: InspectReply,
+): LockSnapshot {
   const clockOffsetMs = Date.now() - serverNow;
   const since = Math.floor(fence / 1000) + clockOffsetMs;
   return {
     ...lock,
-    hasOldestHolder:
-      holders.length < INSPECT_LIMIT || holders.reduce((sum, { weight }) => sum + weight, 0) >= used,
     holder: { attempt: undefined, hash, fence, since, expiresAt: expiry + clockOffsetMs, mode, metadata },
   };
 }

@@ -26,7 +26,7 @@ export const REQUESTS_PER_INVENTORY_READ = 16;
 const NAMES_PER_REQUEST = 10_000;
 /** An MGET is billed as one command, but blocks the server while it runs. */
 const NAMES_PER_MGET = 1000;
-/** Quorum nodes are read with a script, and scripts must finish quickly. */
+/** Scripts must finish quickly. */
 const NAMES_PER_SCRIPT = 50;
 /**
  * A result is cached for this long multiplied by its number of locks. Results with up to `MAX_UNCACHED_LOCKS` locks
@@ -36,10 +36,16 @@ const CACHE_MS_PER_LOCK = 0.5;
 const MAX_UNCACHED_LOCKS = 200;
 const MAX_CACHED_LISTS = 8;
 
+export interface LockSelection {
+  readonly locks: readonly LockSnapshot[];
+  /** False if the filter couldn't check every holder. */
+  readonly complete: boolean;
+}
+
 export interface CachedLockInventory extends LockInventory {
   readonly scan: ScanStatus;
   /** Filtered and sorted copies of `locks`, which expire with it. */
-  readonly lists: Map<string, readonly LockSnapshot[]>;
+  readonly lists: Map<string, LockSelection>;
 }
 
 export const readLocksCached = /* @__PURE__ */ cachePerTenant<CachedLockInventory>(
@@ -90,7 +96,7 @@ export async function readLocks(
 
 /** Reads the named locks, omitting those that don't exist. */
 export function readNamedLocks(context: TenantContext, names: readonly string[]): Promise<LockSnapshot[]> {
-  return (context.service.nodes ? readFromNodes : readLockRecords)(context, names);
+  return (context.service.nodes ? readWithScript : readLockRecords)(context, names);
 }
 
 async function readLockRecords(context: TenantContext, names: readonly string[]): Promise<LockSnapshot[]> {
@@ -132,8 +138,16 @@ function withServiceTimes(
   };
 }
 
-/** Reads locks from a quorum's nodes, where a lock has no single record. */
-async function readFromNodes(context: TenantContext, names: readonly string[]): Promise<LockSnapshot[]> {
+/** Returns locks by name, with exact holder counts. A record only has the total weight of its older holders. */
+export async function summarizeLocks(
+  context: TenantContext,
+  names: readonly string[],
+): Promise<Map<string, LockSnapshot>> {
+  return new Map((await readWithScript(context, names)).map((lock) => [lock.name, lock]));
+}
+
+/** Costs more than reading records, but also works on a quorum, where a lock has no single record. */
+async function readWithScript(context: TenantContext, names: readonly string[]): Promise<LockSnapshot[]> {
   const store = batchedLockStore(context);
   const namespace = context.service.namespaceOf(context);
   const batches = chunk(names, NAMES_PER_SCRIPT).map((batch) =>

@@ -20,11 +20,6 @@ import { tenantContext } from "../instance/tenant-context.ts";
 import { operationAttemptId } from "./attempt-ids-and-owners.ts";
 import { connectToLockStore, readHolders } from "./store-connection.ts";
 
-/**
- * A force release normally records one event per holder. With this many holders or more, it records a single event that
- * doesn't name them.
- */
-const MAX_HOLDER_EVENTS = 100;
 /** After this long, the events name a holder only if its metadata does. */
 const ACTOR_TIMEOUT_MS = 1000;
 
@@ -67,14 +62,15 @@ export const breakLock: Handler<"break"> = async (
     });
 
   // Count only holders that are actually gone, because a retried request succeeds without revoking any more leases.
+  const remainingHashes = new Set(holdersAfter.map(({ hash }) => hash));
+  const highestFence = selectedMaxFence(holderSelector ?? "") ?? Number.POSITIVE_INFINITY;
   const revokedHolders = holdersBefore.filter(
     (candidateHolder) =>
-      isRequestedHolder(candidateHolder) && holdersAfter.every(({ hash }) => hash !== candidateHolder.hash),
+      isRequestedHolder(candidateHolder) &&
+      candidateHolder.fence <= highestFence &&
+      !remainingHashes.has(candidateHolder.hash),
   );
-  const shouldRecordEachHolder = holdersBefore.length < MAX_HOLDER_EVENTS || targetsOneHolder;
-  const events: EventInput[] = shouldRecordEachHolder
-    ? await brokenLeaseEvents(c, name, revokedHolders, reason)
-    : [{ type: "broken", name, reason }];
+  const events = await brokenLeaseEvents(c, name, revokedHolders, reason);
   recordEvents(
     c,
     events.map((event) => ({ ...event, at })),

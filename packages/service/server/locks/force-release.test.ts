@@ -1,5 +1,11 @@
 import { expect, test } from "vitest";
-import type { BreakAnswer, HistoryBody, InspectionBody } from "../../protocol/index.ts";
+import type {
+  BreakAnswer,
+  HistoryBody,
+  InspectionBody,
+  OverviewBody,
+  StuckBody,
+} from "../../protocol/index.ts";
 import { createTestLockApp, testService } from "../test-service.ts";
 import { attemptHash } from "../tokens-and-hashes.ts";
 
@@ -59,3 +65,22 @@ test("a force-release can end one or all leases of a semaphore, and each event n
   await app.call("DELETE", "/v1/locks/plain");
   expect(await broken("plain")).toMatchObject([{ holderName: "operator" }]);
 });
+
+test.each([
+  ["after", ["broken", "lost", "lost"]],
+  ["before", ["lost", "lost", "broken"]],
+] as const)(
+  "a lease is lost once if its holder's report is recorded %s the force release",
+  async (_, types) => {
+    const app = createTestLockApp(service.options());
+    for (const type of types) await app.record([{ type, name: "a", attempt: "the-attempt" }]);
+    const { events } = await app.call<HistoryBody>("GET", "/v1/history?name=a");
+    expect(events.map(({ type, alreadyReported }) => [type, alreadyReported])).toEqual([
+      [types[0], undefined],
+      [types[2], true],
+    ]);
+    expect((await app.call<StuckBody>("GET", "/v1/stuck")).losses).toHaveLength(1);
+    const { minutes } = await app.call<OverviewBody>("GET", "/v1/overview");
+    expect(minutes.reduce((sum, { losses }) => sum + losses, 0)).toBe(1);
+  },
+);

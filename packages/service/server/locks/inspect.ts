@@ -1,10 +1,12 @@
 import type { Inspection } from "@holdfast/sdk";
+import { hasUnlistedHolders } from "@holdfast/sdk/internal";
 import type { InspectionBody, NodesBody } from "../../protocol/index.ts";
 import { inBackground } from "../background-tasks.ts";
 import { readActors } from "../history/held-leases.ts";
 import type { Handler, ServiceContext } from "../instance/handler-types.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
 import { tenantContext } from "../instance/tenant-context.ts";
+import { summarizeLocks } from "../inventory/read-locks.ts";
 import type { ValidatedIssuer } from "../options/jwt-issuers.ts";
 import { type Caller, readCallers } from "./holder-and-waiter-identities.ts";
 import { createLocksForRequest } from "./store-connection.ts";
@@ -23,9 +25,13 @@ export async function toInspectionBodies(
 ): Promise<InspectionBody[]> {
   const asOf = Date.now();
   const heldLockNames = locks.filter((lock) => lock.held).map(({ name }) => name);
-  const [findActor, callers] = await Promise.all([
+  const [findActor, callers, summaries] = await Promise.all([
     readActors(context, heldLockNames),
     findCallers(context, locks),
+    summarizeLocks(
+      context,
+      locks.filter(hasUnlistedHolders).map(({ name }) => name),
+    ),
   ]);
   const issuers = listIssuers(context);
   const hasSeveralIssuers = issuers.length > 1 || undefined;
@@ -39,7 +45,11 @@ export async function toInspectionBodies(
       const { actor, user } = callers.get(waiter.hash) ?? {};
       return { ...waiter, actor, user };
     });
-    return { ...lock, holders, waiters, hasSeveralIssuers, asOf } as InspectionBody;
+    // The count is from a moment later, when holders may have left.
+    const unlistedHolders = hasUnlistedHolders(lock)
+      ? Math.max(1, (summaries.get(lock.name)?.holders ?? 0) - holders.length)
+      : undefined;
+    return { ...lock, holders, unlistedHolders, waiters, hasSeveralIssuers, asOf } as InspectionBody;
   });
 }
 

@@ -1,4 +1,3 @@
-import type { Inspection } from "@holdfast/sdk";
 import { type ListedLock, storeConnection } from "@holdfast/sdk/commands";
 import {
   chunk,
@@ -8,7 +7,7 @@ import {
   listNames,
   toInspection,
 } from "@holdfast/sdk/internal";
-import type { LockPageBody, LockRow } from "../../protocol/index.ts";
+import type { InspectionBody, LockPageBody, LockRow } from "../../protocol/index.ts";
 import { canAccessName } from "../accounts/permissions.ts";
 import type { Handler } from "../instance/handler-types.ts";
 import { timeLimits } from "../instance/store-request-limits.ts";
@@ -123,10 +122,8 @@ async function readInspections(context: TenantContext, names: readonly string[])
     return reply && reply.kind !== "unused" ? [toInspection(name, reply, Date.now())] : [];
   });
   const inspections = (await Promise.all(pendingInspections)).flat();
-  return {
-    locks: inspections.map(inspectionToRow),
-    inspections: await toInspectionBodies(context, inspections),
-  };
+  const bodies = await toInspectionBodies(context, inspections);
+  return { locks: bodies.map(inspectionToRow), inspections: bodies };
 }
 
 function inspectionToRow({
@@ -135,8 +132,9 @@ function inspectionToRow({
   capacity,
   used,
   holders,
+  unlistedHolders = 0,
   waiting,
   lastFence,
-}: Inspection): LockRow {
-  return { name, kind, capacity, used, holders: holders.length, waiting, lastFence };
+}: InspectionBody): LockRow {
+  return { name, kind, capacity, used, holders: holders.length + unlistedHolders, waiting, lastFence };
 }

@@ -1,12 +1,16 @@
 import type { LockPageBody, routes } from "../../protocol/index.ts";
-import { displayNameFromMetadata } from "../../protocol/shared-types.ts";
 import { canAccessName } from "../accounts/permissions.ts";
-import { holderFilter } from "../history/find-events.ts";
 import type { HandlerInput, ServiceContext } from "../instance/handler-types.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant-context.ts";
-import type { LockSnapshot } from "../inventory/lock-snapshot.ts";
-import { type CachedLockInventory, readLocksCached } from "../inventory/read-locks.ts";
+import { isOldestHolderUnknown, type LockSnapshot } from "../inventory/lock-snapshot.ts";
+import {
+  type CachedLockInventory,
+  type LockSelection,
+  readLocksCached,
+  summarizeLocks,
+} from "../inventory/read-locks.ts";
 import type { Principal } from "../options/options.ts";
+import { filterByHolder } from "./filter-by-holder.ts";
 import { LOCK_COMPARATORS, toLockRows } from "./list-rows.ts";
 import { cursorAfter, findStartIndex, invalidCursorProblem, isNameCursor } from "./sorted-list-cursor.ts";
 
@@ -21,15 +25,21 @@ export async function listSortedLocks(c: ServiceContext, query: ListQuery): Prom
   if (sort !== "name" && isNameCursor(cursor)) throw invalidCursorProblem();
   const context = tenantContext(c);
   const lockInventory = await readLocksCached(context);
-  const matchingLocks = await selectLocksCached(context, c.get("principal"), lockInventory, query);
+  const { locks: matchingLocks, complete } = await selectLocksCached(
+    context,
+    c.get("principal"),
+    lockInventory,
+    query,
+  );
   const startIndex = findStartIndex(matchingLocks, cursor);
-  const rows = await toLockRows(context, matchingLocks.slice(startIndex, startIndex + limit));
+  const pageLocks = await withAllHoldersCounted(context, matchingLocks.slice(startIndex, startIndex + limit));
+  const rows = await toLockRows(context, pageLocks);
   const nextCursor = sort === "name" ? cursorAfter(rows.at(-1)?.name ?? "") : String(startIndex + limit);
   return {
     locks: rows,
     asOf: Date.now(),
     total: matchingLocks.length,
-    complete: lockInventory.complete,
+    complete: lockInventory.complete && complete,
     readAt: lockInventory.readAt,
     scannedAt: lockInventory.scannedAt,
     ...(startIndex + limit < matchingLocks.length && { cursor: nextCursor }),
@@ -42,7 +52,7 @@ async function selectLocksCached(
   principal: Principal,
   { locks: allLocks, lists }: CachedLockInventory,
   { sort = "name", kind, contains = "", holder, queue, prefix = "" }: ListQuery,
-): Promise<readonly LockSnapshot[]> {
+): Promise<LockSelection> {
   const key = JSON.stringify([
     principal.prefixes,
     principal.names,
@@ -53,8 +63,8 @@ async function selectLocksCached(
     queue,
     prefix,
   ]);
-  const cachedLocks = lists.get(key);
-  if (cachedLocks) return cachedLocks;
+  const cachedSelection = lists.get(key);
+  if (cachedSelection) return cachedSelection;
   const searchText = contains.toLowerCase();
   const candidateLocks = allLocks.filter(
     (lock) =>
@@ -64,25 +74,27 @@ async function selectLocksCached(
       (queue === undefined || lock.waiting > 0) &&
       canAccessName(principal, lock.name),
   );
-  const locks = holder === undefined ? candidateLocks : await filterByHolder(context, candidateLocks, holder);
-  lists.set(key, locks.sort(LOCK_COMPARATORS[sort]));
-  return locks;
+  const { locks, complete } =
+    holder === undefined
+      ? { locks: candidateLocks, complete: true }
+      : await filterByHolder(context, candidateLocks, holder);
+  const selection = { locks: locks.toSorted(LOCK_COMPARATORS[sort]), complete };
+  lists.set(key, selection);
+  return selection;
 }
 
-async function filterByHolder(
+/**
+ * A shared lock's record names only its newest holders, and has just the total weight of the rest. So its count can be
+ * too high, and it may name no holder at all.
+ */
+async function withAllHoldersCounted(
   context: TenantContext,
   locks: readonly LockSnapshot[],
-  searchText: string,
 ): Promise<LockSnapshot[]> {
-  const matchesHolder = holderFilter(searchText);
-  const rows = await toLockRows(
-    context,
-    locks.filter(({ holder }) => holder !== undefined),
-  );
-  const names = new Set(
-    rows.flatMap(({ name, holder }) =>
-      matchesHolder(holder?.hash, [displayNameFromMetadata(holder?.metadata), holder?.actor]) ? [name] : [],
-    ),
-  );
-  return locks.filter(({ name }) => names.has(name));
+  const sharedLockNames = locks.filter(isOldestHolderUnknown).map(({ name }) => name);
+  const summaries = await summarizeLocks(context, sharedLockNames);
+  return locks.map((lock) => {
+    const { holders, used, holder } = summaries.get(lock.name) ?? lock;
+    return { ...lock, holders, used, holder: lock.holder ?? holder };
+  });
 }
