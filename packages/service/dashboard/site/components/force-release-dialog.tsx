@@ -1,77 +1,115 @@
-import { useRef } from "preact/hooks";
+import { useSignal } from "@preact/signals";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import type { BreakAnswer, InspectionBody } from "../../../protocol/index.ts";
-import { buildResourcePath } from "../api/client.ts";
+import { ApiError, buildResourcePath } from "../api/client.ts";
 import { now } from "../api/server-clock.ts";
 import type { Session } from "../state/session.ts";
 import { FormDialog } from "./form-dialog.tsx";
-import { formatAge, pluralize } from "./formatters.ts";
+import { formatAge } from "./formatters.ts";
+import { UnlistedHolders } from "./holders-and-waiters.tsx";
 import { HolderLabel, SafeText } from "./untrusted-text.tsx";
+
+type Holder = InspectionBody["holders"][number];
+
+export interface ForceReleaseResult {
+  readonly message: string;
+  /** Set if the message says that the lock is free, which only holds until the next grant. */
+  readonly freeLock?: InspectionBody;
+}
 
 interface ForceReleaseDialogProps {
   readonly session: Session;
   readonly lock: InspectionBody;
-  /** The holder to revoke. If omitted, all displayed holders are revoked. */
-  readonly holder?: InspectionBody["holders"][number] | undefined;
+  /** The holder to revoke. Default: everyone who held the lock when the dialog opened. */
+  readonly holder?: Holder | undefined;
   readonly onClose: () => void;
-  readonly onReleased: (message: string) => void;
+  readonly onReleased: (result: ForceReleaseResult) => void;
 }
 
-/** Revokes only the displayed leases, so anyone who acquires the lock while the user types isn't affected. */
+/** Spares anyone who acquires the lock after the dialog opens, however late or often the request arrives. */
 export function ForceReleaseDialog({ session, lock, holder, onClose, onReleased }: ForceReleaseDialogProps) {
-  const { current: selectedLeases } = useRef(holder === undefined ? lock.holders : [holder]);
-  const activeLeases = selectedLeases.filter(({ hash }) =>
-    lock.holders.some((currentHolder) => currentHolder.hash === hash),
-  );
-  const forceRelease = async (form: FormData, requestId: string) => {
-    const reason = String(form.get("reason")).trim();
-    let releasedCount = 0;
-    for (const { hash } of selectedLeases) {
-      const { broken } = await session.api.send<BreakAnswer>(
-        `${requestId}:${hash}`,
-        "DELETE",
-        buildResourcePath("locks", lock.name),
-        { holder: hash, ...(reason !== "" && { reason }) },
-      );
-      if (broken) releasedCount += 1;
+  const { current: shownLock } = useRef(lock);
+  const selectedLeases = holder === undefined ? shownLock.holders : [holder];
+  const onlyLease = selectedLeases.length === 1 ? selectedLeases[0] : undefined;
+  // A quorum's nodes may have different tokens for one lease.
+  const identify = ({ hash, fence }: Holder) => (shownLock.nodes ? { holder: hash } : { fence });
+  const mayBeHeld = ({ hash }: Holder) =>
+    lock.unlistedHolders !== undefined || lock.holders.some((current) => current.hash === hash);
+  const hasEnded =
+    !selectedLeases.some(mayBeHeld) &&
+    (onlyLease !== undefined || lock.holders.every(({ fence }) => fence > shownLock.lastFence));
+  const subject = onlyLease ? "selected lease" : "selected leases";
+
+  const isOutcomeUnknown = useSignal(false);
+  useLayoutEffect(() => {
+    if (isOutcomeUnknown.value && hasEnded)
+      onReleased({ message: `The service didn't confirm the request, but the ${subject} ended.` });
+  }, [isOutcomeUnknown.value, hasEnded]);
+
+  const isSending = useSignal(false);
+  const path = buildResourcePath("locks", lock.name);
+  async function releaseAndDescribe(reason: string, requestId: string): Promise<ForceReleaseResult> {
+    const { broken } = await session.api.send<BreakAnswer>(
+      requestId,
+      "DELETE",
+      onlyLease ? path : `${path}${path.includes("?") ? "&" : "?"}maxFence=${shownLock.lastFence}`,
+      { ...(onlyLease && identify(onlyLease)), ...(reason !== "" && { reason }) },
+    );
+    if (!broken)
+      return {
+        message: `Nothing was released because the ${subject} had already ended. Any new holder keeps the lock.`,
+      };
+    if (holder !== undefined) return { message: "Lease released. Other holders aren't affected." };
+    const lockAfter = await session.api.get<InspectionBody>(path).catch(() => undefined);
+    if (lockAfter?.held === false) return { message: "Lock released.", freeLock: lockAfter };
+    return { message: `Released the ${subject}. Anyone who acquired the lock later wasn't affected.` };
+  }
+  async function forceRelease(form: FormData, requestId: string): Promise<void> {
+    isOutcomeUnknown.value = false;
+    isSending.value = true;
+    try {
+      onReleased(await releaseAndDescribe(String(form.get("reason")).trim(), requestId));
+    } catch (error) {
+      isOutcomeUnknown.value = error instanceof ApiError && !error.isRejection;
+      throw error;
+    } finally {
+      isSending.value = false;
     }
-    onReleased(describeReleaseResult(releasedCount, selectedLeases.length, holder === undefined));
-  };
+  }
+
   return (
     <FormDialog
       title={holder === undefined ? "Force-release this lock?" : "Force-release this holder's lease?"}
       tenant={session.tenant}
       submitLabel={holder === undefined ? "Force release" : "Release lease"}
       danger
-      disabled={activeLeases.length === 0}
+      disabled={hasEnded}
       send={forceRelease}
       onClose={onClose}
     >
       <p class="dialog-name">
         <SafeText value={lock.name} title={false} />
       </p>
-      <ul class="scroll">
+      <ul class="scroll" tabIndex={onlyLease ? undefined : 0}>
         {selectedLeases.map((lease) => (
           <li key={lease.hash}>
             <HolderLabel {...lease} />{" "}
             <span class="muted">
-              {activeLeases.includes(lease)
-                ? `for ${formatAge(now.value - lease.since)}`
-                : "no longer a holder"}
+              {mayBeHeld(lease) ? `for ${formatAge(now.value - lease.since)}` : "no longer a holder"}
             </span>
           </li>
         ))}
       </ul>
-      {activeLeases.length === 0 ? (
+      {holder === undefined && <UnlistedHolders lock={shownLock} />}
+      {hasEnded && !isSending.value ? (
         <p class="notice" data-tone="warn" role="alert">
-          {selectedLeases.length === 1 ? "This lease has" : "These leases have"} already ended, so there is
-          nothing to release.{" "}
+          {onlyLease ? "This lease has" : "These leases have"} already ended, so there is nothing to release.{" "}
           {lock.held && "The lock has another holder. Close this dialog to see the holder."}
         </p>
       ) : (
         <p>
-          {selectedLeases.length === 1 ? "This holder" : "These holders"} won't find out until their next
-          request, and may keep running until then. Only writes that check the fencing token are safe.
-          {lock.waiting > 0 && " The next waiter acquires the lock immediately."}
+          {onlyLease ? "This holder" : "These holders"} won't find out until their next request, and may keep
+          running until then. Only writes that check the fencing token are safe.
         </p>
       )}
       <label>
@@ -82,12 +120,4 @@ export function ForceReleaseDialog({ session, lock, holder, onClose, onReleased 
       </label>
     </FormDialog>
   );
-}
-
-function describeReleaseResult(releasedCount: number, selectedCount: number, isWholeLock: boolean): string {
-  if (releasedCount === 0)
-    return `Nothing was released because ${selectedCount === 1 ? "the selected lease" : "the selected leases"} had already ended. Any new holder keeps the lock.`;
-  if (releasedCount < selectedCount)
-    return `Released ${pluralize(releasedCount, "lease")}; ${selectedCount - releasedCount} had already ended.`;
-  return isWholeLock ? "Lock released." : "Lease released. Other holders aren't affected.";
 }

@@ -1,4 +1,4 @@
-import type { HistoryBody } from "../../../protocol/index.ts";
+import type { HistoryBody, LockPageBody } from "../../../protocol/index.ts";
 import { now } from "../api/server-clock.ts";
 import { useQuery } from "../state/poller.ts";
 import type { Session } from "../state/session.ts";
@@ -11,6 +11,7 @@ import { SafeText } from "./untrusted-text.tsx";
 
 const POLL_OPTIONS = { pollIntervalMs: 30_000, minIntervalMs: 2000 };
 const MAX_EVENTS = 500;
+const MAX_LOCKS = 100;
 
 export function HolderHistory({ session, holder }: { session: Session; holder: string }) {
   const historyQuery = useQuery<HistoryBody>(
@@ -19,6 +20,9 @@ export function HolderHistory({ session, holder }: { session: Session; holder: s
     { holder, limit: MAX_EVENTS },
     POLL_OPTIONS,
   );
+  // The list above won't do, because other filters and paging narrow it.
+  const heldQuery = useQuery<LockPageBody>(session, "/v1/locks", { holder, limit: MAX_LOCKS }, POLL_OPTIONS);
+  const heldNames = new Set(heldQuery.data.value?.locks.map(({ name }) => name));
   const eventsByLockName = Map.groupBy(historyQuery.data.value?.events ?? [], ({ name }) => name);
   const holdSpans = [...eventsByLockName].flatMap(([name, events]) =>
     buildSpans(events, null).flatMap((span) => (span.heldFrom === undefined ? [] : [{ name, span }])),
@@ -35,7 +39,7 @@ export function HolderHistory({ session, holder }: { session: Session; holder: s
       ) : (
         <Table class="events" columns={["Acquired", "Lock", ["Held", "number"], "Outcome"]}>
           {holdSpans.map(({ name, span }) => (
-            <LockHoldRow name={name} span={span} key={`${name} ${span.hash}`} />
+            <LockHoldRow name={name} span={span} isHeld={heldNames.has(name)} key={`${name} ${span.hash}`} />
           ))}
         </Table>
       )}
@@ -43,7 +47,7 @@ export function HolderHistory({ session, holder }: { session: Session; holder: s
   );
 }
 
-function LockHoldRow({ name, span }: { name: string; span: AttemptSpan }) {
+function LockHoldRow({ name, span, isHeld }: { name: string; span: AttemptSpan; isHeld: boolean }) {
   const { heldFrom = 0, endedAt, ending } = span;
   return (
     <tr>
@@ -58,7 +62,7 @@ function LockHoldRow({ name, span }: { name: string; span: AttemptSpan }) {
       <td class="number">{formatDuration((endedAt ?? now.value) - heldFrom)}</td>
       <td>
         <span class="event" data-tone={ending === undefined || ending === "released" ? undefined : "bad"}>
-          {endedAt === undefined ? "not recorded" : ending}
+          {ending ?? (isHeld ? "still held" : "not recorded")}
         </span>
       </td>
     </tr>

@@ -3,7 +3,7 @@ import { useLayoutEffect, useRef } from "preact/hooks";
 import type { InspectionBody } from "../../../protocol/index.ts";
 import { displayNameFromMetadata } from "../../../protocol/shared-types.ts";
 import { now } from "../api/server-clock.ts";
-import { formatAge, formatCount } from "./formatters.ts";
+import { formatAge, formatCount, pluralize } from "./formatters.ts";
 import { FencingToken, TimeLeft } from "./time-and-lock-labels.tsx";
 import { DetailItem, useCollapsedRows } from "./ui-primitives.tsx";
 import { HolderLabel, MetadataLine } from "./untrusted-text.tsx";
@@ -15,12 +15,12 @@ type Waiter = InspectionBody["waiters"][number];
 const INITIAL_ROWS = 5;
 
 interface HolderListProps {
-  readonly holders: readonly Holder[];
+  readonly lock: InspectionBody;
   readonly onRelease?: ((holder: Holder) => void) | undefined;
 }
 
-export function HolderList({ holders, onRelease }: HolderListProps) {
-  const { shown, showMoreButton } = useInitialRows(holders);
+export function HolderList({ lock, onRelease }: HolderListProps) {
+  const { shown, showMoreButton } = useInitialRows(lock.holders);
   return (
     <>
       <ul class="people">
@@ -28,7 +28,7 @@ export function HolderList({ holders, onRelease }: HolderListProps) {
           <li key={holder.hash}>
             <div class="person">
               <HolderLabel {...toLabelProps(holder)} />
-              <ModeBadge mode={holder.mode} weight={holder.weight} />
+              <ModeBadge kind={lock.kind} mode={holder.mode} weight={holder.weight} />
               <span class="muted">for {formatAge(now.value - holder.since)}</span>
               {onRelease && (
                 <button type="button" class="danger release-one" onClick={() => onRelease(holder)}>
@@ -49,11 +49,22 @@ export function HolderList({ holders, onRelease }: HolderListProps) {
         ))}
       </ul>
       {showMoreButton}
+      <UnlistedHolders lock={lock} />
     </>
   );
 }
 
-export function WaiterList({ waiters, waiting }: { waiters: readonly Waiter[]; waiting: number }) {
+export function UnlistedHolders({ lock: { holders, unlistedHolders } }: { lock: InspectionBody }) {
+  if (unlistedHolders === undefined) return null;
+  return (
+    <p class="muted">
+      and {pluralize(unlistedHolders, "more holder")}, not listed (
+      {formatCount(holders.length + unlistedHolders)} in total)
+    </p>
+  );
+}
+
+export function WaiterList({ lock: { kind, waiters, waiting } }: { lock: InspectionBody }) {
   const listRef = useAnimatedList<HTMLOListElement>();
   const { shown, showMoreButton } = useInitialRows([
     ...waiters.filter(({ gone }) => !gone),
@@ -67,7 +78,7 @@ export function WaiterList({ waiters, waiting }: { waiters: readonly Waiter[]; w
             <div class="person">
               <span class="queue">{formatCount(waiter.position)}</span>
               <HolderLabel {...toLabelProps(waiter)} />
-              <ModeBadge mode={waiter.mode} weight={waiter.weight} />
+              <ModeBadge kind={kind} mode={waiter.mode} weight={waiter.weight} />
               <span class="muted">joined {formatAge(now.value - waiter.since)} ago</span>
               {waiter.gone && <span class="flag">stale</span>}
             </div>
@@ -98,10 +109,10 @@ function useInitialRows<T>(rows: readonly T[]) {
   );
 }
 
-function ModeBadge({ mode, weight }: { mode: string; weight: number }) {
-  if (weight > 1 && mode !== "write") return <span class="kind">weight {formatCount(weight)}</span>;
-  if (mode === "exclusive" || mode === "mutex") return null;
-  return <span class="kind">{mode}</span>;
+/** A writer's weight is the lock's whole capacity, so weights only mean something for a semaphore. */
+function ModeBadge({ kind, mode, weight }: Pick<InspectionBody, "kind"> & Pick<Waiter, "mode" | "weight">) {
+  if (kind === "readwrite") return <span class="kind">{mode === "shared" ? "reader" : "writer"}</span>;
+  return kind === "semaphore" ? <span class="kind">{pluralize(weight, "permit")}</span> : null;
 }
 
 /**

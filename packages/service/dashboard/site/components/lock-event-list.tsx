@@ -17,7 +17,7 @@ interface EventListProps {
 
 export function EventList({ events, error }: EventListProps) {
   const { shown, showMoreButton } = useCollapsedRows(
-    groupEventRows(events),
+    groupEventRows(withHolderNames(events)),
     INITIAL_ROWS,
     `Show all ${events.length}`,
   );
@@ -51,6 +51,16 @@ export function EventList({ events, error }: EventListProps) {
       {showMoreButton}
     </section>
   );
+}
+
+/** Only an acquire request has metadata, so a lease's other events get their name from that one. */
+function withHolderNames(events: readonly LockEventBody[]): LockEventBody[] {
+  const namesByHolder = new Map<string | undefined, string>();
+  return events.map((event) => {
+    const { holder, holderName = namesByHolder.get(holder) } = event;
+    if (holderName !== undefined) namesByHolder.set(holder, holderName);
+    return { ...event, holderName };
+  });
 }
 
 function EventGroup({ row }: { row: EventGroupRow }) {

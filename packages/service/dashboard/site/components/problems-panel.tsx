@@ -86,13 +86,15 @@ function describeQueue({ waitingSince, gone = 0 }: LockRow): string {
   return waitingSince === undefined ? "" : `longest wait: ${formatAge(now.value - waitingSince)}${staleText}`;
 }
 
-function describeHolder({ holder }: LockRow): string {
+function describeHolder({ holder, holders }: LockRow): string {
   if (holder === undefined) return "not held";
-  return `by ${displayNameFromMetadata(holder.metadata) ?? holder.actor ?? holder.hash.slice(0, 8)}`;
+  const name = displayNameFromMetadata(holder.metadata) ?? holder.actor ?? holder.hash.slice(0, 8);
+  return `by ${name}${holders > 1 ? " and others" : ""}`;
 }
 
-function describeLostLease({ type, actor, actorLabel = actor, reason }: LockEventBody): string {
-  return `${type}${reason === undefined ? "" : `: ${reason}`} (${actorLabel})`;
+function describeLostLease({ type, actor, actorLabel = actor, holderName, reason }: LockEventBody): string {
+  const heldBy = holderName === undefined ? "" : `, held by ${holderName}`;
+  return `${type}${reason === undefined ? "" : `: ${reason}`} (${actorLabel})${heldBy}`;
 }
 
 interface ProblemCardProps {

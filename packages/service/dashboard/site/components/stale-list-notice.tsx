@@ -9,7 +9,8 @@ export function StaleListNotice({ page: { complete = true, scannedAt, asOf } }: 
     return (
       <p class="notice" data-tone="warn">
         This list is incomplete. Either the database is still being scanned for locks acquired directly with
-        the SDK, or it has more than 50,000 locks.
+        the SDK, or it has more than 50,000 locks. "Held by" also stops at 1,000 shared locks, and 1,000
+        holders of each.
       </p>
     );
   if (scannedAt === undefined || asOf - scannedAt < STALE_AFTER_MS) return null;

@@ -52,8 +52,12 @@ export function buildSpans(
   const allSpans = [...pastSpans, ...spansByHolder.values()];
   if (inspection !== null)
     for (const span of allSpans) {
-      const isStillActive = inspectionEvents.some(({ holder }) => holder === span.hash);
-      if (span.endedAt !== undefined || isStillActive || spanStartTime(span) >= inspection.asOf) continue;
+      const mayBeUnlisted =
+        span.heldFrom === undefined
+          ? inspection.waiting > inspection.waiters.length
+          : inspection.unlistedHolders !== undefined;
+      const mayBeActive = mayBeUnlisted || inspectionEvents.some(({ holder }) => holder === span.hash);
+      if (span.endedAt !== undefined || mayBeActive || spanStartTime(span) >= inspection.asOf) continue;
       span.endedAt = inspection.asOf;
       if (span.heldFrom !== undefined) span.ending = "expired";
     }

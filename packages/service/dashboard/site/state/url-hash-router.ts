@@ -1,4 +1,5 @@
 import { type Signal, signal } from "@preact/signals";
+import { restoreScroll } from "./restore-scroll.ts";
 
 /** The current view, from the URL fragment. Fragments are never sent to servers, so they can contain names. */
 
@@ -13,12 +14,19 @@ export type ViewParams = Readonly<Record<string, string>>;
 
 export const viewParams: Signal<ViewParams> = signal(parseViewParams(location.hash));
 
-addEventListener("hashchange", () => {
+/** Where the user last left the lock list. */
+let lockListPlace: { hash: string; cursors: readonly string[]; scrollTop: number } | undefined;
+
+addEventListener("hashchange", ({ oldURL }) => {
   const nextRoute = parseRoute(location.hash);
+  if (route.value.view === "locks" && nextRoute.view !== "locks")
+    lockListPlace = { hash: new URL(oldURL).hash, cursors: pageCursors.value, scrollTop: scrollY };
+  else if (route.value.view === "lock" && location.hash === lockListPlace?.hash && history.state !== null)
+    restoreScroll(lockListPlace.scrollTop);
   // Changing options must not reload the view.
   if (JSON.stringify(nextRoute) !== JSON.stringify(route.value)) route.value = nextRoute;
   viewParams.value = parseViewParams(location.hash);
-  pageCursors.value = history.state ?? [];
+  setPageCursors(history.state ?? []);
 });
 
 /**
@@ -26,6 +34,9 @@ addEventListener("hashchange", () => {
  * history entry, so Back returns to the same page.
  */
 export const pageCursors: Signal<readonly string[]> = signal(history.state ?? []);
+
+// Only a new history entry has no state, which is how Back is told from a link.
+setPageCursors(pageCursors.value);
 
 export function setPageCursors(cursors: readonly string[]): void {
   history.replaceState(cursors, "");
@@ -47,6 +58,23 @@ export function setViewParams(changes: ViewParams): void {
 /** Links include the tenant, so they open the same page when they're copied or opened in a new tab. */
 export function hrefFor(path: string, tenant: string = viewParams.value.tenant ?? ""): string {
   return tenant === "" ? path : `${path}?${new URLSearchParams({ tenant })}`;
+}
+
+/** Returns link props for the lock list, with the filter, page, and scroll position that the user left it with. */
+export function linkToLockList(): { href: string; onClick?: (event: MouseEvent) => void } {
+  const place = lockListPlace;
+  if (place === undefined || parseViewParams(place.hash).tenant !== viewParams.value.tenant)
+    return { href: hrefFor("#/") };
+  return {
+    href: place.hash || "#/",
+    onClick(event) {
+      if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+      event.preventDefault();
+      const oldURL = location.href;
+      history.pushState(place.cursors, "", place.hash || location.pathname + location.search);
+      dispatchEvent(new HashChangeEvent("hashchange", { oldURL }));
+    },
+  };
 }
 
 /** Returns link props for a lock or job page. Empty if the name can't be URL-encoded. */

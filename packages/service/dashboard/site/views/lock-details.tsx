@@ -4,7 +4,7 @@ import { useEffect } from "preact/hooks";
 import { orderEvents } from "../../../protocol/event-order.ts";
 import type { HistoryBody, InspectionBody, LockEventBody } from "../../../protocol/index.ts";
 import { buildResourcePath } from "../api/client.ts";
-import { ForceReleaseDialog } from "../components/force-release-dialog.tsx";
+import { ForceReleaseDialog, type ForceReleaseResult } from "../components/force-release-dialog.tsx";
 import { formatCount, pluralize } from "../components/formatters.ts";
 import { HolderList, WaiterList } from "../components/holders-and-waiters.tsx";
 import { EventList } from "../components/lock-event-list.tsx";
@@ -18,7 +18,7 @@ import { SafeText } from "../components/untrusted-text.tsx";
 import { watchLockEvents } from "../state/lock-event-stream.ts";
 import { useQuery } from "../state/poller.ts";
 import type { Session } from "../state/session.ts";
-import { hrefFor } from "../state/url-hash-router.ts";
+import { linkToLockList } from "../state/url-hash-router.ts";
 
 type Holder = InspectionBody["holders"][number];
 
@@ -63,12 +63,14 @@ export function LockView({ session, name }: { session: Session; name: string }) 
   );
   const events = orderEvents([...new Map(idEventPairs).values()]).slice(-MAX_EVENTS);
   const forceReleaseSelection = useSignal<{ readonly holder?: Holder } | null>(null);
-  const forceReleaseMessage = useSignal("");
+  const forceReleaseResult = useSignal<ForceReleaseResult>({ message: "" });
   const lock = inspectionQuery.data.value;
+  const { message, freeLock } = forceReleaseResult.value;
+  const isMessageOutdated = freeLock !== undefined && (lock?.held || lock?.lastFence !== freeLock.lastFence);
   return (
     <>
       <nav aria-label="Back">
-        <a href={hrefFor("#/")}>← All locks</a>
+        <a {...linkToLockList()}>← All locks</a>
       </nav>
       <div class="lock-head">
         <PageTitle>
@@ -87,7 +89,7 @@ export function LockView({ session, name }: { session: Session; name: string }) 
         )}
       </div>
       <p class="said" role="status">
-        {forceReleaseMessage.value}
+        {isMessageOutdated ? "" : message}
       </p>
       <QueryResult from={inspectionQuery}>
         {(lock) => (
@@ -103,7 +105,7 @@ export function LockView({ session, name }: { session: Session; name: string }) 
                   <EmptyState title="No holder." />
                 ) : (
                   <HolderList
-                    holders={lock.holders}
+                    lock={lock}
                     onRelease={
                       session.canAdminister && lock.holders.length > 1
                         ? (holder) => (forceReleaseSelection.value = { holder })
@@ -117,7 +119,7 @@ export function LockView({ session, name }: { session: Session; name: string }) 
             {lock.waiting > 0 && (
               <section class="card" aria-labelledby="queue">
                 <h2 id="queue">Queue</h2>
-                <WaiterList waiters={lock.waiters} waiting={lock.waiting} />
+                <WaiterList lock={lock} />
               </section>
             )}
             {lock.nodes !== undefined && <NodeVotes nodes={lock.nodes} />}
@@ -134,9 +136,10 @@ export function LockView({ session, name }: { session: Session; name: string }) 
           lock={lock}
           holder={forceReleaseSelection.value.holder}
           onClose={() => (forceReleaseSelection.value = null)}
-          onReleased={(text) => {
+          onReleased={(result) => {
             forceReleaseSelection.value = null;
-            forceReleaseMessage.value = text;
+            forceReleaseResult.value = result;
+            if (result.freeLock) inspectionQuery.data.value = result.freeLock;
             inspectionQuery.poke();
           }}
         />
