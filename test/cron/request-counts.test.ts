@@ -85,6 +85,13 @@ onRealEngine("the database cost of a cron job with a full history", (f) => {
     ]);
   });
 
+  it("a run's first four duplicates don't trim the history, whatever the previous run had", async () => {
+    const { next, again } = await fullJob(cronClient(f).cron);
+    await again();
+    await next();
+    expect(await costOf(again, SKIPS_PER_TRIM - 1)).toEqual({ requests: 1, billedCommands: 7 });
+  });
+
   it("the history stays bounded if no run has enough skips to trim it", async () => {
     const { next, again, order } = await fullJob(cronClient(f).cron);
     for (let i = 0; i < 2 * RUNS_PER_TRIM + 1; i++) {

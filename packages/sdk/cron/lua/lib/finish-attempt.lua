@@ -50,9 +50,7 @@ end
 -- proves that the start script ran to its end.
 local function known_run(args, task, job)
   local id = Runs.id(args)
-  if args.state ~= 'succeeded' or task.state ~= 'running' or task.lock ~= 'job' or Runs.id(task) ~= id then
-    return nil
-  end
+  if args.state ~= 'succeeded' or task.state ~= 'running' or task.lock ~= 'job' then return nil end
   -- Trimming never drops the latest run, but the whole history can expire.
   if not job or job.latest_run ~= id or job.history_until <= Clock.now() then return nil end
   local noted_id, scheduled_at = string.match(job.start_note or '', '^(%S+) (%S+)$')

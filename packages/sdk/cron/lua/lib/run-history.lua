@@ -21,16 +21,18 @@ local SKIPS_PER_TRIM = 5
 -- "<the job's latest run ID> <skips since>". A skip reads and writes this hash anyway, so counting is free.
 local SKIP_COUNT = '+'
 
+function Runs.encode_time(scheduled_at)
+  return scheduled_at and Form.digits(scheduled_at) or '-'
+end
+
 local function encode_run(run)
-  local scheduled_at = '-'
-  if run.scheduled_at then scheduled_at = Form.digits(run.scheduled_at) end
   local fields = {
     run.state,
     Form.digits(run.attempt),
     Form.digits(run.fence),
     Form.digits(run.started_at),
     Form.digits(run.ended_at or 0),
-    scheduled_at,
+    Runs.encode_time(run.scheduled_at),
     run.details,
   }
   return table.concat(fields, ' ')
