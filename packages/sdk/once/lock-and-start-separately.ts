@@ -20,7 +20,7 @@ export const SEPARATE_REQUESTS_PER_TRY = 3;
 
 /** Sends one request per step when commands can't piggyback on lock requests (lock service or quorum). */
 export function createSeparateStart(taskContext: TaskContext, oncePlan: OncePlan): TryStartAttempt {
-  const { commands, locks } = taskContext;
+  const { commands, locks, host } = taskContext;
   const startRequests = createStartRequests(taskContext, oncePlan);
 
   async function readKeyRecord(): Promise<TaskRecord | null> {
@@ -68,7 +68,7 @@ export function createSeparateStart(taskContext: TaskContext, oncePlan: OncePlan
     let keyRecord = readsBeforeAcquiring ? await readKeyRecord() : null;
     const sharedOutcome = findSharedOutcome(oncePlan, keyRecord, awaitedAttemptNumber);
     if (sharedOutcome) return sharedOutcome;
-    const options = { ...buildLeaseOptions(oncePlan, startRequests.retryOptions()), waitMs: 0 };
+    const options = { ...buildLeaseOptions(oncePlan, startRequests.retryOptions(), host), waitMs: 0 };
     const leaseOrTimeout = await locks.acquire(oncePlan.lockName, options).catch(catchLockTimeout);
     if (!(leaseOrTimeout instanceof LockTimeoutError))
       return beginWithLease(leaseOrTimeout, awaitedAttemptNumber);

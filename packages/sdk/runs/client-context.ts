@@ -51,7 +51,10 @@ export interface CronBackend {
 
 /** Options shared by all cron and `once` clients, regardless of transport. */
 export interface CronClientOptions {
-  /** This client's name in the run history. Length: 1 to 128 UTF-16 code units. Default: none. */
+  /**
+   * This client's name in a job's history and on a running `once` key's lock. Length: 1 to 128 UTF-16 code units.
+   * Default: none.
+   */
   readonly host?: string;
   /** Receives run events, plus lock events if this client creates its own locks. */
   readonly onEvent?: CronEventListener;
