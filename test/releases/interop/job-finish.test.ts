@@ -13,7 +13,7 @@ const SCHEDULED_AT = Date.UTC(2026, 0, 1);
 const passTime = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
 // A success skips commands if the records show what its start wrote. Each case makes that unsafe in one way.
-onEveryEngine("a job attempt that succeeds", (f) => {
+onEveryEngine("a job attempt that ends", (f) => {
   const commandsOf = (version = currentVersion) =>
     version.cron.storeCommands(createStoreForVersion(version, f));
 
@@ -48,7 +48,7 @@ onEveryEngine("a job attempt that succeeds", (f) => {
     await passTime(50_000);
     await run.finish(2);
     expect((await run.history())[0]).toMatchObject({ state: "succeeded", scheduledAt: SCHEDULED_AT });
-    expect(await run.ttl()).toBeCloseTo(WEEK_MS, -2);
+    expect(await run.ttl()).toBeCloseTo(WEEK_MS + (isResent ? 10_000 : 0), -2);
   });
 
   it("is kept for a longer keepForMs than it began with", async () => {
@@ -98,6 +98,15 @@ onEveryEngine("a job attempt that succeeds", (f) => {
       await run.begin(commandsOf(), fence, { ...run.other(`later-${fence}`), lock: "task" });
     }
     await run.finish(1);
+    expect(await f.gateway.command("HGET", run.keys.runs, "1.1")).toBeNull();
+  });
+
+  it("gets no history entry if it fails after a start that was interrupted before writing one", async () => {
+    const run = newRun();
+    await run.begin(commandsOf(), 1);
+    await f.gateway.command("HDEL", run.keys.runs, "1.1");
+    await f.gateway.command("ZREM", run.keys.order, "1.1");
+    await run.finish(1, { state: "abandoned" });
     expect(await f.gateway.command("HGET", run.keys.runs, "1.1")).toBeNull();
   });
 

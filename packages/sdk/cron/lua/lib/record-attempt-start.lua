@@ -117,15 +117,13 @@ function Start.write_attempt(call)
   reserve_job(args, job)
   if not task.is_new then Task.set_ttl(task, Start.attempt_ttl_ms(args, attempt.longest_keep_ms)) end
   Task.write(task, attempt)
-  -- A resent request leaves no note, because another version may have set the TTL.
-  if args.lock == 'job' then attempt.note = Runs.id(attempt) .. ' ' .. Runs.encode_time(args.scheduled_at) end
   return attempt
 end
 
 local function update_job(args, job, attempt, must_be_listed)
   local now = Clock.now()
   local time = credible_time(args)
-  local changes = { latest_run = Runs.id(attempt), run_count = job.run_count, start_note = attempt.note }
+  local changes = { latest_run = Runs.id(attempt), run_count = job.run_count }
   local ttl_ms = history_ttl_ms(args)
   changes.history_until = Runs.keep(job, ttl_ms)
   if args.schedule ~= '' then
@@ -140,7 +138,10 @@ local function update_job(args, job, attempt, must_be_listed)
   end
   -- A new schedule takes effect now, or at this run's scheduled time if the run started early.
   if has_new_schedule(args, job) then changes.scheduled_since = math.max(now, time or 0) end
-  if args.lock == 'job' then Job.add_start(job, changes, attempt) end
+  if args.lock == 'job' then
+    Job.add_start(job, changes, attempt)
+    changes.start_note = Runs.id(attempt) .. ' ' .. Runs.encode_time(args.scheduled_at)
+  end
   if must_be_listed then changes.listed_until = now + JOB_LIST_REFRESH_MS end
   if time and time > (job.latest_time or 0) then changes.latest_time = time end
   Job.write(job, changes, ttl_ms)
