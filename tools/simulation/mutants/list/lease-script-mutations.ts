@@ -126,8 +126,8 @@ export const SCRIPT_MUTATIONS: MutationsByFile = {
     },
     "late-acquire-granted": {
       description: "An acquire that arrives after its lease has ended counts as a new one.",
-      find: "  if Attempts.has_ended(lock, waiter.attempt) then return { 'ended' } end\n",
-      replace: "",
+      find: "if Attempts.has_ended(lock, waiter.attempt) then",
+      replace: "if false then",
     },
     "repeated-acquire-answers-whole-ttl": {
       description: "A repeated acquire is answered with the whole TTL, but the lease is not extended to it.",
