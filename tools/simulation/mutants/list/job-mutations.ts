@@ -103,9 +103,9 @@ export const JOB_MUTATIONS: MutationsByFile = {
     },
     "hold-last": {
       description: "Other occurrences are blocked only after the attempt has started.",
-      find: "  reserve_job(args, job)\n  Task.set_ttl",
+      find: "  reserve_job(args, job)\n  if not",
       replace:
-        "  Task.set_ttl(task, task_ttl_ms(args))\n  Task.write(task, attempt)\n  reserve_job(args, job)\n  Task.set_ttl",
+        "  Task.set_ttl(task, task_ttl_ms(args))\n  Task.write(task, attempt)\n  reserve_job(args, job)\n  if not",
       primitive: "cron",
       seed: 115,
     },
@@ -113,9 +113,9 @@ export const JOB_MUTATIONS: MutationsByFile = {
   "cron/lua/lib/finish-attempt.lua": {
     "history-first": {
       description: "A success is written to the history before the task's record.",
-      find: "    record_in_task(args, task)\n",
+      find: "    record_in_task(args, task, run",
       replace:
-        "  Runs.record_end(job, Runs.id(args), { state = args.state, ended_at = now, details = args.details })\n  record_in_task(args, task)\n",
+        "  Runs.record_end(job, Runs.id(args), { state = args.state, ended_at = now, details = args.details })\n  record_in_task(args, task, run",
       primitive: "cron",
       seed: 1,
     },

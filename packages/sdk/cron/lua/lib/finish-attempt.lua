@@ -94,12 +94,8 @@ local function record_in_job(args, task, job, ended_at, run)
   else
     Job.record_failure(job, ended_at, args.error, args.keep_ms)
   end
-  Runs.record_end(
-    job,
-    Runs.id(args),
-    { state = args.state, ended_at = ended_at, details = args.details },
-    run
-  )
+  local outcome = { state = args.state, ended_at = ended_at, details = args.details }
+  Runs.record_end(job, Runs.id(args), outcome, run)
 end
 
 -- `...`: the job's three keys.
