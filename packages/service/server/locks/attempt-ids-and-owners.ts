@@ -64,6 +64,11 @@ export function hasAttemptId(c: ServiceContext, { attemptId }: OwnerAndAttemptId
   return attemptId !== undefined || c.req.header("idempotency-key") !== undefined;
 }
 
+/** Whether the client can repeat the attempt. Its owner token doubles as the attempt ID if there's no other. */
+export function isRepeatable(c: ServiceContext, input: OwnerAndAttemptId): boolean {
+  return hasAttemptId(c, input) || input.owner !== undefined;
+}
+
 function reconcileAttemptIds(
   bodyAttemptId: string | undefined,
   headerAttemptId: string | undefined,
