@@ -38,7 +38,7 @@ export const lockName = nameStringSchema
 export const prefix = nameStringSchema.describe("A lock name prefix.");
 
 export const EXAMPLE_FENCE = 1_795_256_582_079_548;
-/** Both fields come from the lease. A lease that was acquired with an attempt ID can't be found without it. */
+/** Examples include `attemptId` only where it's required. A placeholder that's left in would match no lease. */
 export const EXAMPLE_CLAIM = { owner: "Vm3kXq0T8sYc1LzRaP5d_w", attemptId: "b7Hn2Wc9RfJx4QeUy6Zt1g" };
 
 /** Schema for an owner token or attempt ID. */

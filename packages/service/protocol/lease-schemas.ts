@@ -55,7 +55,7 @@ export const extendBody = z
       ),
     ...waitTimeFields,
   })
-  .openapi("Extend", { example: { ...EXAMPLE_CLAIM, ttlMs: 60_000 } });
+  .openapi("Extend", { example: { owner: EXAMPLE_CLAIM.owner, ttlMs: 60_000 } });
 
 export const releaseBody = z
   .strictObject({
@@ -70,7 +70,7 @@ export const releaseBody = z
       ),
     ...waitTimeFields,
   })
-  .openapi("Release", { example: { ...EXAMPLE_CLAIM, fence: EXAMPLE_FENCE } });
+  .openapi("Release", { example: { owner: EXAMPLE_CLAIM.owner, fence: EXAMPLE_FENCE } });
 
 export const releaseResponse = z.object({ outcome: releaseOutcome }).openapi("Released");
 
@@ -82,7 +82,7 @@ export const convertModeBody = z
     ),
     mode: leaseMode.describe("The new mode."),
   })
-  .openapi("Convert", { example: { ...EXAMPLE_CLAIM, fence: EXAMPLE_FENCE, mode: "exclusive" } });
+  .openapi("Convert", { example: { owner: EXAMPLE_CLAIM.owner, fence: EXAMPLE_FENCE, mode: "exclusive" } });
 
 export const convertModeResponse = z.object({ fence, remainingMs: durationMsSchema }).openapi("Converted");
 
@@ -150,7 +150,7 @@ export const releaseAllBody = z
   })
   .openapi("ReleaseAll", {
     example: {
-      ...EXAMPLE_CLAIM,
+      owner: EXAMPLE_CLAIM.owner,
       leases: ["account:1", "account:2"].map((name) => ({ name, fence: EXAMPLE_FENCE })),
     },
   });

@@ -82,6 +82,8 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("the API explorer", 
       await pollLock(name).toMatchObject({ waiting: 0 });
       await call(`locks/${name}/release`, { owner });
       expect(await call(`locks/${name}`)).toMatchObject({ held: false, waiting: 0 });
+      await click(form, "Send");
+      expect(await form.getByText('"code"').textContent()).toContain('"code": "attempt-ended"');
     },
   );
 
@@ -152,22 +154,96 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("the API explorer", 
     await form.getByText('"remaining": 1').waitFor();
   });
 
-  it("shows every lease, and releases each with the fields of the release sample", async () => {
+  it("shows every lease, and accepts each one's owner and fence in the convert, extend, and release samples", async () => {
     const page = await openExplorer();
-    const form = await fill(page, "acquireLock", { "path:name": "readers", body: { kind: "read" } });
-    for (const [i, id] of ["", "", "chosen-by-the-user"].entries()) {
+    const name = "invoice:readers";
+    const form = await fill(page, "acquireLock", { "path:name": name, body: { kind: "read" } });
+    for (const [i, id] of ["", "chosen-by-the-user", ""].entries()) {
       await fill(page, "acquireLock", { "header:idempotency-key": id });
       await form.locator("[name='path:name']").press("Enter");
       await expect.poll(() => shownLeases(form), WAIT_OPTIONS).toHaveLength(i + 1);
     }
-    const sample = JSON.parse(await page.locator("#releaseLock textarea").inputValue());
-    for (const lease of await shownLeases(form)) {
-      const body = Object.fromEntries(Object.keys(sample).map((field) => [field, lease[field]]));
-      const response = page.waitForResponse("**/release");
-      await click(await fill(page, "releaseLock", { "path:name": "readers", body }), "Send");
-      await response;
+    const sendSample = async (operationId: string, pasted: object) => {
+      const textarea = page.locator(`#${operationId} textarea`);
+      const sample = JSON.parse(await textarea.evaluate((it: HTMLTextAreaElement) => it.defaultValue));
+      const body = { ...sample, ...pasted };
+      const form = await fill(page, operationId, { "path:name": name, body });
+      await click(form, "Send");
+      const text = String(await form.getByText(/^HTTP.*}/s).textContent());
+      return JSON.parse(text.slice(text.indexOf("{")));
+    };
+    for (const { owner, fence } of await shownLeases(form)) {
+      expect(await sendSample("extendLock", { owner })).toMatchObject({ lease: { fence } });
+      const converted = await sendSample("convertLock", { owner, fence, mode: "shared" });
+      expect(converted).toHaveProperty("fence");
+      expect(await sendSample("releaseLock", { owner, fence: converted.fence })).toEqual({
+        outcome: "released",
+      });
     }
-    expect(await call("locks/readers")).toMatchObject({ held: false });
+    expect(await call(`locks/${name}`)).toMatchObject({ held: false });
+  });
+
+  it.each(["", "chosen-for-several"])(
+    "releases several locks with the sample's fields (ID: %j)",
+    async (id) => {
+      const page = await openExplorer();
+      const names = [`first-${id}`, `second-${id}`];
+      const form = await fill(page, "acquireLocks", { "header:idempotency-key": id, body: { names } });
+      await click(form, "Send");
+      await form.getByText(/"lease".*}/s).waitFor();
+      const [{ owner, fences }] = await shownLeases(form);
+      const sample = JSON.parse(await page.locator("#releaseLeases textarea").inputValue());
+      const leases = names.map((name, i) => ({ name, fence: fences[i] }));
+      const releaseForm = await fill(page, "releaseLeases", { body: { ...sample, owner, leases } });
+      await click(releaseForm, "Send");
+      expect(await releaseForm.getByText('"outcome"').textContent()).toContain('"released"');
+    },
+  );
+
+  it("sends one request while Enter is held, but repeats line breaks in the body", async () => {
+    const page = await openExplorer();
+    const fields = { "path:name": "held-enter", body: { count: 100, keepMs: 60_000 } };
+    const form = await fill(page, "countDownLatch", fields);
+    const submits = await form.evaluateHandle((it) => {
+      const submits = { count: 0 };
+      it.addEventListener("submit", () => submits.count++);
+      return submits;
+    });
+    for (const [i, selector] of ["[type=submit]", "[name='path:name']", "textarea"].entries()) {
+      await form.locator(selector).focus();
+      for (let presses = 0; presses < 3; presses++) await page.keyboard.down("Enter");
+      await page.keyboard.up("Enter");
+      if (selector !== "textarea") await form.getByText(`"remaining": ${99 - i}`).waitFor();
+    }
+    expect(await submits.jsonValue()).toEqual({ count: 2 });
+    expect(await form.locator("textarea").inputValue()).toContain("\n\n\n");
+  });
+
+  it("shows a lease once if several Sends return it", async () => {
+    const fields = { "path:name": "same-lease", "header:idempotency-key": "same-lease" };
+    const form = await fill(await openExplorer(), "acquireLock", fields);
+    for (let sends = 0; sends < 3; sends++) {
+      await click(form, "Send");
+      await form.getByText(/^HTTP 200.*"lease"/s).waitFor();
+    }
+    expect(await shownLeases(form)).toHaveLength(1);
+  });
+
+  it("removes every secret from the page when its API key changes", async () => {
+    const page = await openExplorer();
+    for (const operationId of ["createKey", "createKey", "acquireLock"]) {
+      const form = await fill(
+        page,
+        operationId,
+        operationId === "acquireLock" ? { "path:name": "secret" } : {},
+      );
+      await click(form, "Send");
+      await form.getByText(/^HTTP 20.*}/s).waitFor();
+    }
+    const responses = page.locator("form pre");
+    expect(await responses.count()).toBe(3);
+    await page.getByLabel("API key for requests").clear();
+    await expect.poll(() => responses.count(), WAIT_OPTIONS).toBe(0);
   });
 
   it("follows new events, unless the user has scrolled up", async () => {

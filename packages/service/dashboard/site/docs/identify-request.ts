@@ -1,6 +1,7 @@
 import { Api, newRequestId } from "../api/client.ts";
 import { trackUnseenRequest, type UnseenRequest } from "../api/unseen-request.ts";
 import type { Operation } from "./openapi-explorer.tsx";
+import { findAttemptId } from "./shown-secrets.ts";
 
 export interface ExplorerRequest {
   readonly path: string;
@@ -17,11 +18,7 @@ export interface TrackedRequest extends UnseenRequest {
 const CHOSEN_OWNER_WARNING = "If the lock was already acquired, it's still held. Release it with your owner.";
 
 const ACQUIRE_OPERATIONS = ["acquireLock", "acquireLocks"];
-
-/** Whether the response has a lease's owner or an API key, which may be the only copy. */
-export function returnsSecret({ operationId }: Operation): boolean {
-  return ACQUIRE_OPERATIONS.includes(operationId) || operationId === "createKey";
-}
+const LEASE_OPERATIONS = ["extendLock", "convertLock", "releaseLock", "releaseLeases"];
 
 /**
  * Adds an ID to a request that must not act twice, unless the user chose one. The browser may resend the request
@@ -37,6 +34,7 @@ export function identifyRequest(
   const { headers } = request;
   const api = new Api({ key, tenant: headers.get("holdfast-tenant") ?? "" }, () => {});
   if (ACQUIRE_OPERATIONS.includes(operationId)) return identifyAcquire(api, request);
+  if (LEASE_OPERATIONS.includes(operationId)) identifyLease(request);
   if (headers.has("idempotency-key")) return undefined;
   const id = newRequestId();
   const isAdmin = security.some(({ key: scopes }) => scopes?.includes("locks:admin"));
@@ -59,6 +57,16 @@ function identifyAcquire(api: Api, request: ExplorerRequest): TrackedRequest | u
   const path = request.path.replace(/acquire$/, "withdraw");
   const unseenRequest = trackUnseenRequest(api, String(attemptId), path, { ...fields, owner });
   return "owner" in fields ? { ...unseenRequest, warning: CHOSEN_OWNER_WARNING } : unseenRequest;
+}
+
+/** Without its attempt ID, a lease that was acquired with one is reported as lost and stays held. */
+function identifyLease(request: ExplorerRequest): void {
+  const fields = parseObject(request.body);
+  const name = Array.isArray(fields?.leases)
+    ? fields.leases[0]?.name
+    : decodeURIComponent(request.path.split("/").at(-2) ?? "");
+  const attemptId = findAttemptId(fields?.owner, name);
+  if (attemptId !== undefined) request.body = JSON.stringify({ attemptId, ...fields });
 }
 
 /** Anything else is sent as typed, so that the service explains what's wrong with it. */

@@ -3,6 +3,7 @@ import "../styles/design-tokens.css";
 import "../styles/base.css";
 import "../styles/layout.css";
 import "../styles/api-reference.css";
+import { ignoreRepeatedClicks } from "../state/ignore-repeated-clicks.ts";
 import {
   DescriptionText,
   describeType,
@@ -79,6 +80,7 @@ function OperationEntry(props: OperationProps) {
   );
 }
 
+ignoreRepeatedClicks();
 const container = document.getElementById("reference") as HTMLElement;
 const openApiResponse = await fetch(new URL("./openapi.json", document.baseURI)).catch(() => undefined);
 if (openApiResponse?.ok) {

@@ -1,11 +1,6 @@
 import { signal, useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import {
-  type ExplorerRequest,
-  identifyRequest,
-  returnsSecret,
-  type TrackedRequest,
-} from "./identify-request.ts";
+import { type ExplorerRequest, identifyRequest, type TrackedRequest } from "./identify-request.ts";
 import {
   createExample,
   DescriptionText,
@@ -14,14 +9,20 @@ import {
   type Parameter,
   resolveRef,
 } from "./openapi-explorer.tsx";
+import { recordSecret } from "./shown-secrets.ts";
 
 /** The API key for requests from this page. Never persisted. */
 export const apiKey = signal("");
 
 export function TryItForm({ api, method, path, operation }: OperationProps) {
   const responseText = useSignal("");
-  /** The responses with a lease or key, newest first. They stay visible so that the user can release or revoke each. */
-  const keptResponses = useSignal<readonly string[]>([]);
+  /** The latest response for each lease or key. They stay visible so that the user can release or revoke each. */
+  const keptResponses = useSignal<ReadonlyMap<string, string>>(new Map());
+  // Whoever enters the next API key must not see this one's secrets.
+  useLayoutEffect(() => {
+    if ([...keptResponses.value.values()].includes(responseText.value)) responseText.value = "";
+    keptResponses.value = new Map();
+  }, [apiKey.value]);
   const isStream = useSignal(false);
   const activeRequestController = useSignal<AbortController | undefined>(undefined);
   const parameters = (operation.parameters ?? []).map((parameterOrRef) =>
@@ -44,14 +45,15 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
       url.search = request.query.toString();
       const { headers, body } = request;
       const response = await fetch(url, { method, headers, body, signal: controller.signal });
-      responseText.value = `HTTP ${response.status}\n\n`;
+      const statusLine = `HTTP ${response.status}\n\n`;
+      responseText.value = statusLine;
       isStream.value = response.headers.get("content-type")?.startsWith("text/event-stream") === true;
       const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
       for (let chunk = await reader?.read(); chunk?.value; chunk = await reader?.read())
         responseText.value += chunk.value;
+      const secretId = response.ok && recordSecret(operation, responseText.value.slice(statusLine.length));
       responseText.value = prettyPrintResponse(responseText.value);
-      if (response.ok && returnsSecret(operation))
-        keptResponses.value = [...new Set([responseText.value, ...keptResponses.value])];
+      if (secretId) keptResponses.value = new Map(keptResponses.value).set(secretId, responseText.value);
       if (response.status < 500) unseenRequest?.keep();
     } catch (error) {
       const outcome = controller.signal.aborted
@@ -65,7 +67,9 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
   }
 
   const isSending = activeRequestController.value !== undefined;
-  const earlierResponses = keptResponses.value.filter((text) => text !== responseText.value);
+  const earlierResponses = [...keptResponses.value.values()]
+    .filter((text) => text !== responseText.value)
+    .reverse();
   return (
     <form class="try" onSubmit={sendRequest}>
       {parameters.map(({ name, in: location, required, schema, description }) => (
@@ -100,7 +104,7 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
       )}
       {/* Separate buttons, because one that turns back into Send during a click on Stop would submit the form. */}
       <div>
-        <button type="submit" aria-disabled={isSending} onClick={ignoreRepeatedClick}>
+        <button type="submit" aria-disabled={isSending}>
           Send
         </button>{" "}
         <button type="button" disabled={!isSending} onClick={() => activeRequestController.value?.abort()}>
@@ -129,11 +133,6 @@ function ResponseText({ text, followsEnd = false }: { text: string; followsEnd?:
       {text}
     </pre>
   );
-}
-
-/** A fast response can arrive between the two clicks of a double click. */
-function ignoreRepeatedClick(event: MouseEvent): void {
-  if (event.detail > 1) event.preventDefault();
 }
 
 function buildRequest(
