@@ -1,5 +1,5 @@
 import { useLock } from "holdfast/react";
-import { type MouseEvent, useRef } from "react";
+import type { MouseEvent } from "react";
 import { LockBanner } from "./lock-banner.tsx";
 import type { DocumentInfo, Session } from "./session.ts";
 import type { Drafts } from "./use-drafts.ts";
@@ -30,14 +30,14 @@ export function Editor({ id, title, session, drafts, isShown }: EditorProps) {
     if (confirm("Discard the text that is not saved?")) text.discard();
   };
 
-  // Every button here disappears or is disabled after a click, which would drop the focus.
-  const textarea = useRef<HTMLTextAreaElement>(null);
-  const keepFocus = ({ target }: MouseEvent) =>
-    target instanceof HTMLButtonElement && textarea.current?.focus();
+  // Every button here disappears or is disabled after a click, which would drop the focus. It can't go to the text or
+  // another button, where a repeated Enter or Space would type or act again.
+  const keepFocus = ({ target, currentTarget }: MouseEvent<HTMLElement>) =>
+    target instanceof HTMLButtonElement && currentTarget.focus({ preventScroll: true });
 
   if (!isShown) return null;
   return (
-    <article onClickCapture={keepFocus}>
+    <article tabIndex={-1} onClickCapture={keepFocus}>
       <h2>{title}</h2>
       <LockBanner
         lock={lock}
@@ -48,7 +48,6 @@ export function Editor({ id, title, session, drafts, isShown }: EditorProps) {
         onTakeOver={showingFailure("Taking over", lock.takeOver)}
       />
       <textarea
-        ref={textarea}
         aria-label="Text"
         value={text.value}
         readOnly={!text.isEditable}

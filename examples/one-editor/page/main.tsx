@@ -1,5 +1,5 @@
 import { LocksProvider } from "holdfast/react";
-import { StrictMode, useState } from "react";
+import { StrictMode, useEffect, useState } from "react";
 import { createRoot } from "react-dom/client";
 import { signIn } from "./session.ts";
 import { Workspace } from "./workspace.tsx";
@@ -22,15 +22,19 @@ addEventListener("click", ignoreRepeatedClick, { capture: true });
 
 function App() {
   const [session, setSession] = useState(firstSession);
-  const switchTo = (user?: string) => {
-    history.replaceState(null, "", `?${new URLSearchParams(user && { user })}${location.hash}`);
-    setSession(user ? signIn(user) : undefined);
-  };
+  // A reload signs in as the user in the URL, and Back can return to an earlier user's URL.
+  useEffect(() => {
+    const query = new URLSearchParams(session && { user: session.user });
+    const updateUrl = () => history.replaceState(null, "", `?${query}${location.hash}`);
+    updateUrl();
+    addEventListener("popstate", updateUrl);
+    return () => removeEventListener("popstate", updateUrl);
+  }, [session]);
   if (!session)
     return (
       <main className="sign-in">
         {["Ann", "Bob"].map((user) => (
-          <button key={user} type="button" onClick={() => switchTo(user)}>
+          <button key={user} type="button" onClick={() => setSession(signIn(user))}>
             Sign in as {user}
           </button>
         ))}
@@ -40,7 +44,7 @@ function App() {
   const signOut = () => {
     // If the page is offline, the leases can't be released and expire instead.
     session.client.close().catch(() => {});
-    switchTo();
+    setSession(undefined);
   };
   return (
     <LocksProvider client={session.client}>

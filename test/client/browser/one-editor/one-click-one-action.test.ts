@@ -36,7 +36,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("the example editor"
 
   const storedText = async (id: string) =>
     (await fetch(`${f.app.url}/api/documents/${id}`, { headers: { "x-demo-user": "Ann" } })).text();
-  const hasFocusInText = (tab: Tab) => tab.page.$eval("textarea", (area) => area === document.activeElement);
+  const hasFocusOnEditor = (tab: Tab) => tab.page.$eval("article", (it) => it === document.activeElement);
 
   it("ignores the second click of a double-click, which lands on the button that appears next", async () => {
     await using ann = await createUser(f.browser, f.app, "Ann");
@@ -55,12 +55,43 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("the example editor"
     await bobs.showsStatus("Ann took over.");
     await anns.showsText("", "editable");
     // With the focus on Done, the first space that Ann types would release the lock.
-    expect(await hasFocusInText(anns)).toBe(true);
+    expect(await hasFocusOnEditor(anns)).toBe(true);
 
     await anns.append(" One");
     await doubleClick(anns, "Save", "Discard");
-    expect(await hasFocusInText(anns)).toBe(true);
+    expect(await hasFocusOnEditor(anns)).toBe(true);
   });
+
+  it.each(["Enter", "Space"] as const)(
+    "acts once and types nothing if %s is held or pressed again",
+    async (key) => {
+      await using ann = await createUser(f.browser, f.app, "Ann");
+      await using bob = await createUser(f.browser, f.app, "Bob");
+      const tab = await ann.open("roadmap");
+      const press = async (label: string, hasActed: () => Promise<void>) => {
+        await tab.page.bringToFront();
+        await (await tab.page.waitForSelector(`button:enabled::-p-text(${label})`))?.focus();
+        await tab.page.keyboard.down(key);
+        // Enter acts when it goes down, and Space when it comes up.
+        if (key === "Space") await tab.page.keyboard.up(key);
+        await hasActed();
+        for (let repeats = 0; repeats < 3; repeats++) await tab.page.keyboard.down(key);
+        await tab.page.keyboard.up(key);
+        await tab.page.keyboard.press(key);
+        expect(await tab.page.$eval("textarea", ({ value }) => value)).toMatch(new RegExp(`By ${key}$`));
+        await hasActed();
+      };
+      await tab.append(`By ${key}`);
+      await tab.page.$eval("textarea", (area) => area.select());
+      await press("Save", () => tab.showsLabel("Saved"));
+      await press("Done", () => tab.showsStatus("You are reading."));
+      await (await bob.open("roadmap")).showsText("", "editable");
+      await press("Edit again", () => tab.showsStatus("Bob is editing. You are number 1 in the queue."));
+      await press("Take over", () => tab.showsStatus("You are editing."));
+      await tab.click("Done");
+      await tab.showsStatus("You are reading.");
+    },
+  );
 
   it("keeps the lock until a slow save completes if the user opens another document", async () => {
     await using ann = await createUser(f.browser, f.app, "Ann");
@@ -124,19 +155,24 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("the example editor"
     );
     await tab.click("Save");
     await tab.showsLabel("Saving…");
-    expect(await hasFocusInText(tab)).toBe(true);
+    expect(await hasFocusOnEditor(tab)).toBe(true);
     seen.resolve();
     await tab.showsLabel("Saved");
   });
 
-  it("stays signed in as the latest user after a reload", async () => {
+  it("stays signed in as the latest user after a reload, even after going back", async () => {
     await using ann = await createUser(f.browser, f.app, "Ann");
     const tab = await ann.open();
+    await tab.page.evaluate(() => location.assign("#none"));
     await tab.click("Sign out");
     await tab.click("Sign in as Bob");
-    await tab.page.reload();
-    const header = await tab.page.waitForSelector("header p");
-    expect(await header?.evaluate(({ textContent }) => textContent)).toBe("Signed in as Bob");
+    const userAfterReload = async () => {
+      await tab.page.reload();
+      return (await tab.page.waitForSelector("header p"))?.evaluate(({ textContent }) => textContent);
+    };
+    expect(await userAfterReload()).toBe("Signed in as Bob");
+    await tab.page.goBack();
+    expect(await userAfterReload()).toBe("Signed in as Bob");
   });
 
   it("fits a long name in the sidebar and the page", async () => {
@@ -145,9 +181,12 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("the example editor"
     await (await first.open("release-notes")).showsText("", "editable");
     const tab = await bob.open("release-notes");
     await tab.showsBadge("release-notes", `${"W".repeat(80)} · 1 waiting`);
-    const overflows = await tab.page.$$eval("nav, html", (all) =>
-      all.map((it) => it.scrollWidth - it.clientWidth),
-    );
-    expect(overflows).toEqual([0, 0]);
+    for (const width of [800, 375]) {
+      await tab.page.setViewport({ width, height: 600 });
+      const overflows = await tab.page.$$eval("nav, html", (all) =>
+        all.map((it) => it.scrollWidth - it.clientWidth),
+      );
+      expect(overflows).toEqual([0, 0]);
+    }
   });
 });
