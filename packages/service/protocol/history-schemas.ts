@@ -45,6 +45,11 @@ export const lockEvent = z
       .describe(
         "Set if an earlier event reported this lease's loss, such as when a force-released holder finds out.",
       ),
+    leaseCount: z
+      .int()
+      .min(2)
+      .optional()
+      .describe("Set in a list of recent losses if this entry stands for several of the lock's leases."),
   })
   .openapi("LockEvent") satisfies z.ZodType<LockEventBody>;
 
@@ -116,7 +121,7 @@ export const stuckResponse = z
         ),
       mostWaited: topTenArray(lockRowSchema).describe("The longest queues."),
       longestHeld: topTenArray(lockRowSchema).describe(
-        "The longest-held locks. A shared lock is ranked by its first lease to expire, which may not be its oldest.",
+        "The longest-held locks. A shared lock is ranked by its oldest holder. The service checks the 50 locks with the most holders, and up to 100 holders of each.",
       ),
       ...listFreshnessFields,
     }),

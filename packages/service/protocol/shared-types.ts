@@ -92,6 +92,8 @@ export interface LockEventBody {
   reason?: string | undefined;
   /** Set if an earlier event reported this lease's loss, such as when a force-released holder finds out. */
   alreadyReported?: true | undefined;
+  /** Set in a list of recent losses if this entry stands for several of the lock's leases. */
+  leaseCount?: number | undefined;
 }
 
 /** The status and title for each error code (RFC 9457). The codes are stable. */

@@ -67,12 +67,16 @@ export function longWaitProblem(lock: LockSnapshot, since: number, now: number):
 }
 
 export function lostLeaseProblem(event: LockEventBody): DetectedProblem {
-  const { id, at: since, name, type, actor, actorLabel = actor, holderName, reason } = event;
-  const ownerName = holderName ?? actorLabel;
+  const { id, at: since, name, type, actor, actorLabel = actor, holderName, reason, leaseCount } = event;
+  const heldBy = leaseCount ? `${leaseCount} holders` : holderName;
+  const subject = leaseCount ? `${leaseCount} leases` : `${holderName ?? actorLabel}'s lease`;
+  const [lost, expired] = leaseCount
+    ? ["were lost", "expired while their holders were active"]
+    : ["was lost", "expired while its holder was active"];
   const text =
     type === "broken"
-      ? `${name}: ${actorLabel} force-released the lock${holderName ? ` held by ${holderName}` : ""}${reason === undefined ? "" : ` (${reason})`}.`
-      : `${name}: ${ownerName}'s lease ${type === "expired" ? "expired while its holder was active" : "was lost"}.`;
+      ? `${name}: ${actorLabel} force-released the lock${heldBy ? ` held by ${heldBy}` : ""}${reason === undefined ? "" : ` (${reason})`}.`
+      : `${name}: ${subject} ${type === "expired" ? expired : lost}.`;
   return { key: `loss ${id}`, rule: "loss", name, since, text };
 }
 

@@ -3,7 +3,7 @@ import { mapPerService } from "../instance/service-state.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
 import { encodeChangedLockNames } from "./changed-locks-message.ts";
 import { counterIncrements } from "./event-counters.ts";
-import { isNewLoss } from "./lost-leases.ts";
+import type { PendingEvent } from "./lost-leases.ts";
 import { EVENT_FIELD } from "./read-stream-entries.ts";
 
 // Setting TTLs on every write would cost two extra commands, so each instance only refreshes them periodically. If
@@ -19,7 +19,8 @@ const MAX_LOSS_EVENTS = 200;
 
 const getTtlRefreshTimes = /* @__PURE__ */ mapPerService<number>(1000);
 
-export async function appendEvents(context: TenantContext, events: readonly HistoryEvent[]): Promise<void> {
+export async function appendEvents(context: TenantContext, pending: readonly PendingEvent[]): Promise<void> {
+  const events = pending.map(({ event }) => event);
   const { service, db, keys } = context;
   const { keepMs } = service.options.history;
   const refreshedAt = getTtlRefreshTimes(service).get(keys.events) ?? Number.NEGATIVE_INFINITY;
@@ -28,7 +29,7 @@ export async function appendEvents(context: TenantContext, events: readonly Hist
   const pipeline = db.redis.pipeline();
   for (const [field, amount] of increments) pipeline.hincrby(keys.counters, field, amount);
   addToStream(context, pipeline, events, shouldRefreshTtl);
-  const lossEvents = events.filter(isNewLoss);
+  const lossEvents = pending.flatMap(({ lossEntry }) => lossEntry ?? []);
   for (const event of lossEvents)
     pipeline.xadd(keys.latestLosses, "*", toStreamFields(event), maxLengthOption(MAX_LOSS_EVENTS));
   if (lossEvents.length > 0) pipeline.pexpire(keys.latestLosses, keepMs);

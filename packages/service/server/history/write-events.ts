@@ -5,7 +5,7 @@ import { mapPerService } from "../instance/service-state.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
 import { recordUsage } from "../inventory/lock-index.ts";
 import { appendEvents } from "./append-to-redis-stream.ts";
-import { deduplicateLosses } from "./lost-leases.ts";
+import { deduplicateLosses, type PendingEvent, withLossEntries } from "./lost-leases.ts";
 
 /** The database assigns an event's ID. */
 export type NewEvent = Omit<LockEventBody, "id">;
@@ -20,14 +20,15 @@ export async function writeEvents(
   for (const event of events)
     notify(context.onEvent, { type: "lock", at: event.at, tenant: context.tenant, event });
   if (events.length === 0 || !context.service.options.hasHistory) return;
-  await (together ? writeBatched : writeImmediately)(context, events);
+  await (together ? writeBatched : writeImmediately)(context, withLossEntries(events));
 }
 
-async function writeImmediately(context: TenantContext, events: readonly NewEvent[]): Promise<void> {
+async function writeImmediately(context: TenantContext, events: readonly PendingEvent[]): Promise<void> {
   const { tenant, onEvent } = context;
   const at = Date.now();
   try {
     const namesInUse = events
+      .map(({ event }) => event)
       .filter(({ type }) => type === "acquired" || type === "queued")
       .map(({ name }) => name);
     await Promise.all([appendEvents(context, events), recordUsage(context, namesInUse)]);
@@ -38,7 +39,7 @@ async function writeImmediately(context: TenantContext, events: readonly NewEven
 }
 
 interface WriteBuffer {
-  events: NewEvent[];
+  events: PendingEvent[];
   /** When the current writer started its latest write, or 0 if there's no writer. */
   writingSince: number;
 }
@@ -59,7 +60,7 @@ const getWriteBuffers = /* @__PURE__ */ mapPerService<WriteBuffer>(1000);
  * Writes the first event immediately and batches those that arrive meanwhile, so a busy service sends only a few writes
  * per second. Edge runtimes don't let requests share I/O, so one request writes everyone's events.
  */
-async function writeBatched(context: TenantContext, events: readonly NewEvent[]): Promise<void> {
+async function writeBatched(context: TenantContext, events: readonly PendingEvent[]): Promise<void> {
   const { service, tenant = "" } = context;
   const bufferByTenant = getWriteBuffers(service);
   const buffer: WriteBuffer = bufferByTenant.get(tenant) ?? { events: [], writingSince: 0 };

@@ -1,3 +1,4 @@
+import { createLocks, restStore } from "@holdfast/sdk";
 import { expect, test } from "vitest";
 import type {
   BreakAnswer,
@@ -82,5 +83,52 @@ test.each([
     expect((await app.call<StuckBody>("GET", "/v1/stuck")).losses).toHaveLength(1);
     const { minutes } = await app.call<OverviewBody>("GET", "/v1/overview");
     expect(minutes.reduce((sum, { losses }) => sum + losses, 0)).toBe(1);
+  },
+);
+
+test("a force release of 450 holders is one recent loss, and doesn't evict another lock's", async () => {
+  const options = service.options();
+  const app = createTestLockApp(options);
+  await app.record([{ type: "lost", name: "pay", attempt: "the-attempt" }]);
+  const locks = createLocks({ store: restStore(options.redis), namespace: options.namespace });
+  const pool = locks.semaphore("pool", { permits: 450 });
+  for (let i = 0; i < 9; i++)
+    await Promise.all(Array.from({ length: 50 }, () => pool.acquire({ ttlMs: 600_000, renew: false })));
+  await app.call("DELETE", "/v1/locks/pool", { reason: "stuck" });
+  const lossCount = async () =>
+    (await app.call<OverviewBody>("GET", "/v1/overview")).minutes.reduce(
+      (sum, { losses }) => sum + losses,
+      0,
+    );
+  await expect.poll(lossCount, { timeout: 10_000 }).toBe(451);
+  const { losses } = await app.call<StuckBody>("GET", "/v1/stuck");
+  expect(losses).toMatchObject([{ name: "pool", leaseCount: 450, reason: "stuck" }, { name: "pay" }]);
+  expect(losses[0]).not.toHaveProperty("holder");
+}, 60_000);
+
+test.each([
+  [2, [undefined, undefined]],
+  [300, [300]],
+])("%i leases of one lock that expire together are listed with the counts %j", async (length, counts) => {
+  const app = createTestLockApp(service.options());
+  await app.record(Array.from({ length }, (_, i) => ({ type: "expired", name: "a", attempt: `try-${i}` })));
+  const { losses } = await app.call<StuckBody>("GET", "/v1/stuck");
+  expect(losses.map(({ leaseCount }) => leaseCount)).toEqual(counts);
+});
+
+test.each([
+  ["with", true],
+  ["without", false],
+])(
+  "a reused attempt's next loss counts if the first was reported %s a fencing token",
+  async (_, hasFence) => {
+    const app = createTestLockApp(service.options());
+    const lease = { name: "a", attempt: "the-attempt" };
+    const [first, next] = [Date.now() * 1000, (Date.now() + 60_000) * 1000];
+    await app.record([{ ...lease, type: "lost", fence: hasFence ? first : undefined }]);
+    await app.record([{ ...lease, type: "broken", fence: next }]);
+    await app.record([{ ...lease, type: "lost", fence: next }]);
+    const { losses } = await app.call<StuckBody>("GET", "/v1/stuck");
+    expect(losses.map(({ type }) => type)).toEqual(["broken", "lost"]);
   },
 );

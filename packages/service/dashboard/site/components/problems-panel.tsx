@@ -92,8 +92,10 @@ function describeHolder({ holder, holders }: LockRow): string {
   return `by ${name}${holders > 1 ? " and others" : ""}`;
 }
 
-function describeLostLease({ type, actor, actorLabel = actor, holderName, reason }: LockEventBody): string {
-  const heldBy = holderName === undefined ? "" : `, held by ${holderName}`;
+function describeLostLease(event: LockEventBody): string {
+  const { type, actor, actorLabel = actor, holderName, reason, leaseCount } = event;
+  const holders = leaseCount === undefined ? holderName : pluralize(leaseCount, "holder");
+  const heldBy = holders === undefined ? "" : `, held by ${holders}`;
   return `${type}${reason === undefined ? "" : `: ${reason}`} (${actorLabel})${heldBy}`;
 }
 
