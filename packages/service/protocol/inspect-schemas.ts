@@ -171,7 +171,9 @@ export const lockRowSchema = z
     holder: z
       .object(holderFields)
       .optional()
-      .describe("The first holder, or one that matches the `holder` filter."),
+      .describe(
+        "The first holder, or one that matches the `holder` filter. With `sort=held`, the oldest of up to 100 holders, for the 50 locks with the most holders.",
+      ),
     waitingSince: timestampSchema
       .optional()
       .describe(

@@ -10,7 +10,7 @@ export function chooseSharedLocksToInspect(locks: readonly LockSnapshot[]): Lock
   return sharedLocks.sort((a, b) => b.holders - a.holders).slice(0, MAX_INSPECTED_LOCKS);
 }
 
-/** Lists show the holder whose lease expires first, which would hide a stuck holder from alerts and metrics. */
+/** A record names only the newest holders, which would hide a stuck one. */
 export function withOldestHolder(lock: LockSnapshot, reply: InspectReply): LockSnapshot {
   if (!isOldestHolderUnknown(lock)) return lock;
   const [oldestHolder] = reply.holders.toSorted((a, b) => a.fence - b.fence);

@@ -2,6 +2,7 @@ import type { LockPageBody, routes } from "../../protocol/index.ts";
 import { canAccessName } from "../accounts/permissions.ts";
 import type { HandlerInput, ServiceContext } from "../instance/handler-types.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant-context.ts";
+import { withOldestHolders } from "../inventory/inspect-locks.ts";
 import { isOldestHolderUnknown, type LockSnapshot } from "../inventory/lock-snapshot.ts";
 import {
   type CachedLockInventory,
@@ -76,7 +77,10 @@ async function selectLocksCached(
   );
   const { locks, complete } =
     holder === undefined
-      ? { locks: candidateLocks, complete: true }
+      ? {
+          locks: sort === "held" ? await withOldestHolders(context, candidateLocks) : candidateLocks,
+          complete: true,
+        }
       : await filterByHolder(context, candidateLocks, holder);
   const selection = { locks: locks.toSorted(LOCK_COMPARATORS[sort]), complete };
   lists.set(key, selection);

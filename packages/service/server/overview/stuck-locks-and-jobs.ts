@@ -6,6 +6,7 @@ import { latestEvents } from "../history/read-stream-entries.ts";
 import type { ServiceContext } from "../instance/handler-types.ts";
 import { type TenantContext, tenantContext } from "../instance/tenant-context.ts";
 import { countUncheckedQueues } from "../inventory/exclude-dead-waiters.ts";
+import { withOldestHolders } from "../inventory/inspect-locks.ts";
 import { countLiveWaiters, isElectionLock, type LockSnapshot } from "../inventory/lock-snapshot.ts";
 import {
   hasFailed,
@@ -48,7 +49,9 @@ async function describeLocks(
   const contendedLocks = visibleLocks
     .filter((lock) => countLiveWaiters(lock) > 0)
     .sort(LOCK_COMPARATORS.waiting);
-  const heldLocks = visibleLocks.filter(({ holder }) => holder !== undefined).sort(LOCK_COMPARATORS.held);
+  const heldLocks = (await withOldestHolders(context, visibleLocks))
+    .filter(({ holder }) => holder !== undefined)
+    .sort(LOCK_COMPARATORS.held);
   const topLocks = (locks: readonly LockSnapshot[]) =>
     locks.filter((lock) => !isElectionLock(lock)).slice(0, MAX_ROWS_PER_LIST);
   const [mostWaited, longestHeld] = await Promise.all([
