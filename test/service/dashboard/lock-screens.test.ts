@@ -137,6 +137,37 @@ test("the page says that the lease ended if every response to a force release is
   expect(await statusOf(page)).toContain("the selected lease ended");
 });
 
+test("the dialog says that a reader's lease changed if it upgrades, and spares the writer", async ({
+  scene,
+  visit,
+  page,
+}) => {
+  const { owner, fence } = await scene.acquire("upgraded", { kind: "read" });
+  const convert = (lease: object) => scene.call("POST", "/v1/locks/upgraded/convert", { owner, ...lease });
+  await visit.signIn({ at: "/#/locks/upgraded" });
+  await openDialog(page);
+  // Upgrade after the operator has confirmed, but before the request arrives.
+  await page.route("**/v1/locks/upgraded", async (route) => {
+    if (route.request().method() === "DELETE") await convert({ fence, mode: "exclusive" });
+    await route.continue();
+  });
+  await confirmForceRelease(page);
+  await page.getByRole("dialog").waitFor({ state: "detached" });
+  expect(await statusOf(page)).toContain("The selected lease changed");
+  expect((await inspect(scene, "upgraded")).holders).toMatchObject([{ mode: "exclusive" }]);
+
+  const reader = await scene.acquire("upgraded-early", { kind: "read" });
+  await page.goto(`${scene.url}/#/locks/upgraded-early`);
+  await page.getByRole("heading", { name: "upgraded-early" }).waitFor();
+  await openDialog(page);
+  const upgrade = { owner: reader.owner, fence: reader.fence, mode: "exclusive" };
+  await scene.call("POST", "/v1/locks/upgraded-early/convert", upgrade);
+  await page.getByRole("dialog").getByText("The selected lease changed").waitFor();
+  expect(await page.getByRole("dialog").getByRole("button", { name: "Force release" }).isDisabled()).toBe(
+    true,
+  );
+});
+
 test("a force-released lease is listed and counted once, even if its holder calls again", async ({
   scene,
   visit,
@@ -172,6 +203,23 @@ test("a force-released lease is listed and counted once, even if its holder call
 
 test.for([
   ["All locks", (page: Page) => page.getByRole("link", { name: "All locks" }).click()],
+  [
+    "A double-click on All locks",
+    async (page: Page) => {
+      const listRequested = Promise.withResolvers<void>();
+      const clicked = Promise.withResolvers<void>();
+      await page.route(/\/v1\/locks\?/, async (route) => {
+        listRequested.resolve();
+        await clicked.promise;
+        await route.continue();
+      });
+      await page.getByRole("link", { name: "All locks" }).click();
+      await listRequested.promise;
+      await page.mouse.down({ clickCount: 2 });
+      await page.mouse.up({ clickCount: 2 });
+      clicked.resolve();
+    },
+  ],
   ["Back", (page: Page) => page.goBack()],
 ] as const)(
   "%s returns to the same filter, page, and scroll position",

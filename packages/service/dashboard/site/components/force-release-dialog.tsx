@@ -33,17 +33,25 @@ export function ForceReleaseDialog({ session, lock, holder, onClose, onReleased 
   const onlyLease = selectedLeases.length === 1 ? selectedLeases[0] : undefined;
   // A quorum's nodes may have different tokens for one lease.
   const identify = ({ hash, fence }: Holder) => (shownLock.nodes ? { holder: hash } : { fence });
-  const mayBeHeld = ({ hash }: Holder) =>
-    lock.unlistedHolders !== undefined || lock.holders.some((current) => current.hash === hash);
+  const isSameLease = (a: Holder, b: Holder) => (shownLock.nodes ? a.hash === b.hash : a.fence === b.fence);
+  const mayBeHeld = (lease: Holder) =>
+    lock.unlistedHolders !== undefined || lock.holders.some((current) => isSameLease(current, lease));
+  // An upgrade gives the same holder a new token. The operator hasn't seen that lease, so it's spared.
+  const hasChanged = (lease: Holder, { holders } = lock) =>
+    holders.some((current) => current.hash === lease.hash && !isSameLease(current, lease));
+  const hasAnyChanged = (current = lock) => selectedLeases.some((lease) => hasChanged(lease, current));
   const hasEnded =
     !selectedLeases.some(mayBeHeld) &&
     (onlyLease !== undefined || lock.holders.every(({ fence }) => fence > shownLock.lastFence));
   const subject = onlyLease ? "selected lease" : "selected leases";
+  const changedMessage = `${onlyLease ? "The" : "A"} selected lease changed, so nothing was released. Its holder still has the lock.`;
 
   const isOutcomeUnknown = useSignal(false);
   useLayoutEffect(() => {
     if (isOutcomeUnknown.value && hasEnded)
-      onReleased({ message: `The service didn't confirm the request, but the ${subject} ended.` });
+      onReleased({
+        message: `The service didn't confirm the request, but the ${subject} ${hasAnyChanged() ? "changed" : "ended"}.`,
+      });
   }, [isOutcomeUnknown.value, hasEnded]);
 
   const isSending = useSignal(false);
@@ -55,12 +63,14 @@ export function ForceReleaseDialog({ session, lock, holder, onClose, onReleased 
       onlyLease ? path : `${path}${path.includes("?") ? "&" : "?"}maxFence=${shownLock.lastFence}`,
       { ...(onlyLease && identify(onlyLease)), ...(reason !== "" && { reason }) },
     );
+    if (broken && holder !== undefined) return { message: "Lease released. Other holders aren't affected." };
+    const lockAfter = await session.api.get<InspectionBody>(path).catch(() => undefined);
     if (!broken)
       return {
-        message: `Nothing was released because the ${subject} had already ended. Any new holder keeps the lock.`,
+        message: hasAnyChanged(lockAfter)
+          ? changedMessage
+          : `Nothing was released because the ${subject} had already ended. Any new holder keeps the lock.`,
       };
-    if (holder !== undefined) return { message: "Lease released. Other holders aren't affected." };
-    const lockAfter = await session.api.get<InspectionBody>(path).catch(() => undefined);
     if (lockAfter?.held === false) return { message: "Lock released.", freeLock: lockAfter };
     return { message: `Released the ${subject}. Anyone who acquired the lock later wasn't affected.` };
   }
@@ -95,7 +105,11 @@ export function ForceReleaseDialog({ session, lock, holder, onClose, onReleased 
           <li key={lease.hash}>
             <HolderLabel {...lease} />{" "}
             <span class="muted">
-              {mayBeHeld(lease) ? `for ${formatAge(now.value - lease.since)}` : "no longer a holder"}
+              {mayBeHeld(lease)
+                ? `for ${formatAge(now.value - lease.since)}`
+                : hasChanged(lease)
+                  ? "has a new lease"
+                  : "no longer a holder"}
             </span>
           </li>
         ))}
@@ -103,8 +117,14 @@ export function ForceReleaseDialog({ session, lock, holder, onClose, onReleased 
       {holder === undefined && <UnlistedHolders lock={shownLock} />}
       {hasEnded && !isSending.value ? (
         <p class="notice" data-tone="warn" role="alert">
-          {onlyLease ? "This lease has" : "These leases have"} already ended, so there is nothing to release.{" "}
-          {lock.held && "The lock has another holder. Close this dialog to see the holder."}
+          {hasAnyChanged() ? (
+            `${changedMessage} Close this dialog to see the new lease.`
+          ) : (
+            <>
+              {onlyLease ? "This lease has" : "These leases have"} already ended, so there is nothing to
+              release. {lock.held && "The lock has another holder. Close this dialog to see the holder."}
+            </>
+          )}
         </p>
       ) : (
         <p>

@@ -35,6 +35,8 @@ interface FormDialogProps {
   readonly submitLabel: string | undefined;
   /** The close button's label. */
   readonly leave?: string;
+  /** Set if the first field would submit the form on Enter without any input. */
+  readonly focusCancel?: boolean;
   readonly danger?: boolean;
   readonly disabled?: boolean;
   /** `requestId` stays the same while the dialog is open, so submitting again after a lost response is safe. */
@@ -74,7 +76,7 @@ export function FormDialog(props: FormDialogProps) {
           </p>
         )}
         <div class="actions">
-          <button type="button" onClick={onClose}>
+          <button type="button" autofocus={props.focusCancel} onClick={onClose}>
             {closeLabel}
           </button>
           {submitLabel !== undefined && (

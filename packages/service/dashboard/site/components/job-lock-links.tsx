@@ -18,8 +18,9 @@ interface JobLockLinksProps {
 }
 
 /**
- * Links to the locks that a job holds. A run holds the job's lock or, with `overlap: "allow"`, its occurrence's. The
- * history doesn't say which, so this checks both. The service omits locks that the viewer can't access.
+ * Links to the locks that a job holds, or to its own if it's idle. A run holds the job's lock or, with
+ * `overlap: "allow"`, its occurrence's. The history doesn't say which, so this checks both. The service omits locks that
+ * the viewer can't access.
  */
 export function JobLockLinks({ session, job, runs }: JobLockLinksProps) {
   const runsInProgress = runs.filter(({ state }) => state === "running");
@@ -30,19 +31,19 @@ export function JobLockLinks({ session, job, runs }: JobLockLinksProps) {
     const readStates = (batch: readonly string[]) =>
       session.api.send<LockStatesBody>(newRequestId(), "POST", "/v1/watch/once", { names: batch });
     const responses = await Promise.all(splitIntoBatches(names).map(readStates));
-    return responses.flatMap(({ states }) => states).filter(({ holders }) => holders.length > 0);
+    return responses.flatMap(({ states }) => states);
   });
   if (data.value === null) return <span class="muted">{error.value === null ? "…" : "unknown"}</span>;
-  if (data.value.length === 0)
-    return <span class="muted">{runsInProgress.length === 0 ? "not held" : "unknown"}</span>;
+  const heldLocks = data.value.filter(({ holders }) => holders.length > 0);
+  const isIdle = heldLocks.length === 0 && runsInProgress.length === 0;
+  const linkedLocks = isIdle ? data.value : heldLocks;
+  if (linkedLocks.length === 0) return <span class="muted">{isIdle ? "not held" : "unknown"}</span>;
   return (
     <>
-      {data.value.map(({ name }) => (
+      {linkedLocks.map(({ name }) => (
         <span class="block" key={name}>
           <a {...linkTo("locks", name)}>View lock</a>{" "}
-          <span class="muted small">
-            <SafeText value={name} />
-          </span>
+          <span class="muted small">{isIdle ? "not held" : <SafeText value={name} />}</span>
         </span>
       ))}
     </>

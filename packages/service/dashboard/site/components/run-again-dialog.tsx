@@ -64,6 +64,7 @@ export function RunAgainDialog({ session, runs: initialRuns, onClose }: RunAgain
       tenant={session.tenant}
       submitLabel={hasRerunResults ? undefined : `Allow ${runs.length === 1 ? "rerun" : "reruns"}`}
       leave={hasRerunResults ? "Close" : "Cancel"}
+      focusCancel
       disabled={selectedRuns.value.size === 0}
       send={submit}
       onClose={onClose}

@@ -9,7 +9,9 @@ export function restoreScroll(top: number): void {
     observer.disconnect();
     listeners.abort();
   };
-  for (const type of ["wheel", "pointerdown", "keydown", "popstate"])
+  for (const type of ["wheel", "touchmove", "keydown", "popstate"])
     addEventListener(type, stop, { signal: listeners.signal });
+  // The second half of a double-click on the link that led here isn't a new action.
+  addEventListener("mousedown", ({ detail }) => detail <= 1 && stop(), { signal: listeners.signal });
   setTimeout(stop, MAX_LOAD_MS);
 }
