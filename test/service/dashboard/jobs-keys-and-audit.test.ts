@@ -57,6 +57,41 @@ test("a double-click doesn't press the button that its first click reveals", asy
   await page.getByRole("dialog").waitFor({ state: "detached" });
 });
 
+test("pressing Enter twice or holding it doesn't confirm a dialog", async ({ scene, visit, page }) => {
+  for (const job of ["enter:a", "enter:b"]) await deliver(scene, job, { fails: true });
+  await visit.signIn({ at: "/#/jobs?begins=enter%3A" });
+  const opener = page.getByRole("button", { name: "Run 2 failed jobs again" });
+  const dialog = page.getByRole("dialog");
+  await opener.focus();
+  await page.keyboard.down("Enter");
+  await dialog.waitFor();
+  expect(await page.locator(":focus").textContent()).toBe("Cancel");
+  await page.keyboard.down("Enter");
+  await page.keyboard.up("Enter");
+  expect(await dialog.count()).toBe(1);
+  await page.keyboard.press("Enter");
+  await dialog.waitFor({ state: "detached" });
+  expect((await scene.call("GET", "/v1/jobs?problems=true&prefix=enter%3A")).json.jobs).toHaveLength(2);
+});
+
+test("a held Enter repeats in a text area", async ({ visit, page }) => {
+  await visit.signIn({ at: "/#/keys" });
+  await page.getByRole("button", { name: "New key" }).click();
+  const prefixes = page.getByLabel("Lock name prefixes");
+  await prefixes.focus();
+  for (let i = 0; i < 2; i++) await page.keyboard.down("Enter");
+  expect(await prefixes.inputValue()).toBe("\n\n");
+});
+
+test("an idle job links to its lock", async ({ scene, visit, page }) => {
+  await deliver(scene, "idle");
+  await visit.signIn({ at: "/#/jobs/idle" });
+  await page.getByText("not held").waitFor();
+  expect(await page.getByRole("link", { name: "View lock" }).count()).toBe(1);
+  await page.getByRole("link", { name: "View lock" }).click();
+  await page.getByRole("heading", { name: "cron:idle", exact: true }).waitFor();
+});
+
 test("failed jobs from every page come first, and one button covers them all", async ({
   scene,
   visit,
