@@ -5,8 +5,6 @@ type NewEvent = Omit<LockEventBody, "id">;
 
 /** How long duplicate reports of a loss are recognized. */
 const LOSS_DEDUPE_WINDOW_MS = 86_400_000;
-/** Assumed maximum skew between the service's and database's clocks. */
-const MAX_CLOCK_SKEW_MS = 1000;
 /** Up to this many of a lock's leases can expire together and still be listed by holder. */
 const MAX_SEPARATE_LOSSES = 4;
 
@@ -21,6 +19,20 @@ export function isNewLoss({ type, alreadyReported }: NewEvent): boolean {
   return (type === "expired" || type === "lost" || type === "broken") && !alreadyReported;
 }
 
+// A marker means that the loss of an attempt's latest lease was reported. It doesn't use fencing tokens, because reports
+// can omit them, and an upgrade changes them.
+const markerKey = (keys: TenantContext["keys"], { holder, name }: NewEvent) =>
+  `${keys.losses}:${holder}:${name}`;
+const markerValue = ({ type }: NewEvent) => (type === "broken" ? "broken" : "1");
+
+/** Call this when attempts acquire or wait for locks. An attempt ID can be reused, and its next loss is a new one. */
+export async function clearLossMarkers(
+  { db, keys }: TenantContext,
+  events: readonly NewEvent[],
+): Promise<void> {
+  if (events.length > 0) await db.redis.del(...events.map((event) => markerKey(keys, event)));
+}
+
 /**
  * Both history processing and a paused holder can report the same expiration, so the second report is dropped. A force
  * release and its holder's report say different things, so both are kept, and the later one is marked.
@@ -31,26 +43,16 @@ export async function deduplicateLosses(
 ): Promise<readonly NewEvent[]> {
   const lossEvents = events.filter((event) => event.holder !== undefined && isNewLoss(event));
   if (lossEvents.length === 0 || !service.options.hasHistory) return events;
-  const kindOf = ({ type }: NewEvent) => (type === "broken" ? "broken" : "1");
-  // A reused attempt ID gets another lease, so the marker has the highest fencing token that the report can be about.
-  // Tokens are grant times in microseconds. The time stands in if the token is unknown, or varies by quorum node.
-  const markerOf = (event: NewEvent) =>
-    `${kindOf(event)}:${(!service.nodes && event.fence) || (event.at + MAX_CLOCK_SKEW_MS) * 1000}`;
   const pipeline = db.redis.pipeline();
   for (const event of lossEvents)
-    pipeline.set(`${keys.losses}:${event.holder}:${event.name}`, markerOf(event), {
-      get: true,
-      px: LOSS_DEDUPE_WINDOW_MS,
-    });
+    pipeline.set(markerKey(keys, event), markerValue(event), { get: true, px: LOSS_DEDUPE_WINDOW_MS });
   // If the database doesn't respond, treat every loss as new, so `onEvent` still receives it.
   const replies = await pipeline.exec<(string | null)[]>().catch(() => []);
   const earlierMarkers = new Map(lossEvents.map((event, i) => [event, replies[i]]));
   return events.flatMap((event) => {
     const earlierMarker = earlierMarkers.get(event);
     if (!earlierMarker) return event;
-    const [earlierKind, highestFence = Number.POSITIVE_INFINITY] = earlierMarker.split(":");
-    if ((event.fence ?? 0) > Number(highestFence)) return event;
-    if (earlierKind !== kindOf(event)) return { ...event, alreadyReported: true };
+    if (earlierMarker !== markerValue(event)) return { ...event, alreadyReported: true };
     // A lease can only be force-released once, so this is another lease of the same attempt.
     return event.type === "broken" ? event : [];
   });

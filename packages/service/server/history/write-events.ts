@@ -5,7 +5,7 @@ import { mapPerService } from "../instance/service-state.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
 import { recordUsage } from "../inventory/lock-index.ts";
 import { appendEvents } from "./append-to-redis-stream.ts";
-import { deduplicateLosses, type PendingEvent, withLossEntries } from "./lost-leases.ts";
+import { clearLossMarkers, deduplicateLosses, type PendingEvent, withLossEntries } from "./lost-leases.ts";
 
 /** The database assigns an event's ID. */
 export type NewEvent = Omit<LockEventBody, "id">;
@@ -27,11 +27,16 @@ async function writeImmediately(context: TenantContext, events: readonly Pending
   const { tenant, onEvent } = context;
   const at = Date.now();
   try {
-    const namesInUse = events
+    // A grant that's delivered by a wake-up may have only a `queued` event.
+    const starts = events
       .map(({ event }) => event)
-      .filter(({ type }) => type === "acquired" || type === "queued")
-      .map(({ name }) => name);
-    await Promise.all([appendEvents(context, events), recordUsage(context, namesInUse)]);
+      .filter(({ type }) => type === "acquired" || type === "queued");
+    const namesInUse = starts.map(({ name }) => name);
+    await Promise.all([
+      appendEvents(context, events),
+      recordUsage(context, namesInUse),
+      clearLossMarkers(context, starts),
+    ]);
   } catch (error) {
     const reason = databaseProblem(error).logMessage;
     notify(onEvent, { type: "trouble", at, during: "recording", reason, tenant });

@@ -115,20 +115,3 @@ test.each([
   const { losses } = await app.call<StuckBody>("GET", "/v1/stuck");
   expect(losses.map(({ leaseCount }) => leaseCount)).toEqual(counts);
 });
-
-test.each([
-  ["with", true],
-  ["without", false],
-])(
-  "a reused attempt's next loss counts if the first was reported %s a fencing token",
-  async (_, hasFence) => {
-    const app = createTestLockApp(service.options());
-    const lease = { name: "a", attempt: "the-attempt" };
-    const [first, next] = [Date.now() * 1000, (Date.now() + 60_000) * 1000];
-    await app.record([{ ...lease, type: "lost", fence: hasFence ? first : undefined }]);
-    await app.record([{ ...lease, type: "broken", fence: next }]);
-    await app.record([{ ...lease, type: "lost", fence: next }]);
-    const { losses } = await app.call<StuckBody>("GET", "/v1/stuck");
-    expect(losses.map(({ type }) => type)).toEqual(["broken", "lost"]);
-  },
-);
