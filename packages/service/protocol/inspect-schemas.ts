@@ -172,7 +172,7 @@ export const lockRowSchema = z
       .object(holderFields)
       .optional()
       .describe(
-        "The first holder, or one that matches the `holder` filter. With `sort=held`, the oldest of up to 100 holders, for the 50 locks with the most holders.",
+        "The first holder, or one that matches the `holder` filter. With `sort=held`, the oldest of up to 100 holders, for the 50 locks with the most holders. `sort=name` and `sort=waiting` do the same within each page.",
       ),
     waitingSince: timestampSchema
       .optional()

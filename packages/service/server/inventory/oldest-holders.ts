@@ -21,13 +21,22 @@ export function withOldestHolder(lock: LockSnapshot, reply: InspectReply): LockS
 /** Makes one of an inspection's holders represent the lock. */
 export function withHolder(
   lock: LockSnapshot,
-  { hash, fence, expiry, mode, metadata }: InspectReply["holders"][number],
+  { hash, fence, expiry, renewedAt, mode, metadata }: InspectReply["holders"][number],
   { serverNow }: InspectReply,
 ): LockSnapshot {
   const clockOffsetMs = Date.now() - serverNow;
   const since = Math.floor(fence / 1000) + clockOffsetMs;
   return {
     ...lock,
-    holder: { attempt: undefined, hash, fence, since, expiresAt: expiry + clockOffsetMs, mode, metadata },
+    holder: {
+      attempt: undefined,
+      hash,
+      fence,
+      since,
+      renewedAt: renewedAt && renewedAt + clockOffsetMs,
+      expiresAt: expiry + clockOffsetMs,
+      mode,
+      metadata,
+    },
   };
 }

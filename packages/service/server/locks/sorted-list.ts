@@ -33,8 +33,11 @@ export async function listSortedLocks(c: ServiceContext, query: ListQuery): Prom
     query,
   );
   const startIndex = findStartIndex(matchingLocks, cursor);
-  const pageLocks = await withAllHoldersCounted(context, matchingLocks.slice(startIndex, startIndex + limit));
-  const rows = await toLockRows(context, pageLocks);
+  const pageLocks = matchingLocks.slice(startIndex, startIndex + limit);
+  // A row keeps the holder that it was filtered or sorted by. Otherwise it shows the oldest, which may be stuck.
+  const keepsHolder = query.holder !== undefined || sort === "held" || sort === "ends";
+  const shownLocks = keepsHolder ? pageLocks : await withOldestHolders(context, pageLocks);
+  const rows = await toLockRows(context, await withAllHoldersCounted(context, shownLocks));
   const nextCursor = sort === "name" ? cursorAfter(rows.at(-1)?.name ?? "") : String(startIndex + limit);
   return {
     locks: rows,
