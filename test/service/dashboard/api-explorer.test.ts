@@ -246,6 +246,29 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("the API explorer", 
     await expect.poll(() => responses.count(), WAIT_OPTIONS).toBe(0);
   });
 
+  it("removes an extended lease from the page when its API key changes", async () => {
+    const page = await openExplorer();
+    const { owner } = await hold("extended");
+    const form = await fill(page, "extendLock", { "path:name": "extended", body: { owner, ttlMs: 60_000 } });
+    await click(form, "Send");
+    await form.locator("pre", { hasText: owner }).waitFor();
+    await page.getByLabel("API key for requests").clear();
+    await expect.poll(() => form.locator("pre").count(), WAIT_OPTIONS).toBe(0);
+  });
+
+  it("stops a waiting acquire when its API key changes", async () => {
+    const page = await openExplorer();
+    const { owner } = await hold("key-change");
+    const form = await fill(page, "acquireLock", { "path:name": "key-change", body: { waitMs: 25_000 } });
+    await click(form, "Send");
+    await pollLock("key-change").toMatchObject({ waiting: 1 });
+    await page.getByLabel("API key for requests").clear();
+    await form.getByText("Stopped.").waitFor();
+    await call("locks/key-change/release", { owner });
+    await pollLock("key-change").toMatchObject({ held: false, waiting: 0 });
+    expect(await shownLeases(form)).toEqual([]);
+  });
+
   it("follows new events, unless the user has scrolled up", async () => {
     const form = await fill(await openExplorer(), "streamEvents");
     await click(form, "Send");

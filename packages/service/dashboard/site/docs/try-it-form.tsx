@@ -18,13 +18,14 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
   const responseText = useSignal("");
   /** The latest response for each lease or key. They stay visible so that the user can release or revoke each. */
   const keptResponses = useSignal<ReadonlyMap<string, string>>(new Map());
+  const activeRequestController = useSignal<AbortController | undefined>(undefined);
   // Whoever enters the next API key must not see this one's secrets.
   useLayoutEffect(() => {
-    if ([...keptResponses.value.values()].includes(responseText.value)) responseText.value = "";
+    activeRequestController.value?.abort();
+    responseText.value = "";
     keptResponses.value = new Map();
   }, [apiKey.value]);
   const isStream = useSignal(false);
-  const activeRequestController = useSignal<AbortController | undefined>(undefined);
   const parameters = (operation.parameters ?? []).map((parameterOrRef) =>
     resolveRef<Parameter>(api, parameterOrRef),
   );
