@@ -52,7 +52,8 @@ export function createAlert(
   const names = [...new Set(problems.map((problem) => problem.name))].slice(0, MAX_NAMES_PER_ALERT);
   const namesText = names.slice(0, 3).join(", ");
   const isExactCount = rule !== "loss" || problems.length < MAX_LOSSES_PER_CHECK;
-  const text = `${problems.length}${isExactCount ? "" : " or more"} ${GROUPED_ALERT_TEXTS[rule]}: ${namesText}${names.length > 3 ? " and others" : ""}.`;
+  const count = problems.reduce((sum, { leaseCount = 1 }) => sum + leaseCount, 0);
+  const text = `${count}${isExactCount ? "" : " or more"} ${GROUPED_ALERT_TEXTS[rule]}: ${namesText}${names.length > 3 ? " and others" : ""}.`;
   return { ...baseFields, names, text: formatAlertLine(text), url };
 }
 

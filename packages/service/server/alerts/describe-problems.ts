@@ -20,6 +20,8 @@ export interface DetectedProblem {
   readonly name: string;
   /** Milliseconds since the epoch. */
   readonly since: number;
+  /** How many leases a loss stands for. Default: 1. */
+  readonly leaseCount?: number | undefined;
   readonly text: string;
 }
 
@@ -77,7 +79,7 @@ export function lostLeaseProblem(event: LockEventBody): DetectedProblem {
     type === "broken"
       ? `${name}: ${actorLabel} force-released the lock${heldBy ? ` held by ${heldBy}` : ""}${reason === undefined ? "" : ` (${reason})`}.`
       : `${name}: ${subject} ${type === "expired" ? expired : lost}.`;
-  return { key: `loss ${id}`, rule: "loss", name, since, text };
+  return { key: `loss ${id}`, rule: "loss", name, since, leaseCount, text };
 }
 
 function formatDuration(ms: number): string {
