@@ -2,17 +2,11 @@
 // changes both packages.
 // `publicHoistPattern` cannot replace this: `pnpm --filter <package> add` removes the commands of hoisted tools.
 
-const { devDependencies, optionalDependencies } = require("./toolchain/package.json");
+const { devDependencies } = require("./toolchain/package.json");
 
 function addTools(manifest) {
-  // Require Node 24 so that a build-only install, which targets Node 20, skips the Node binaries. `--prod` alone wouldn't.
-  if (manifest.name in optionalDependencies) return { ...manifest, engines: { node: ">=24" } };
   if (manifest.name !== "holdfast") return manifest;
-  return {
-    ...manifest,
-    devDependencies: { ...devDependencies, ...manifest.devDependencies },
-    optionalDependencies,
-  };
+  return { ...manifest, devDependencies: { ...devDependencies, ...manifest.devDependencies } };
 }
 
 // For a project that takes Holdfast from git, pnpm runs `pnpm install` here as the script "pnpm-install". That must install

@@ -2,12 +2,12 @@
 #   docker build -t holdfast .
 #   docker run -p 8787:8787 --env-file secrets.env holdfast
 # Put the key, the database, and all other settings in that file. To try it without a database, append --memory.
-FROM node:24-slim AS build
+FROM node:26-slim AS build
 WORKDIR /source
 COPY . .
 RUN npm pack --silent
 
-FROM node:24-slim
+FROM node:26-slim
 WORKDIR /service
 COPY --from=build /source/holdfast-*.tgz ./
 RUN npm install --no-audit --no-fund ./holdfast-*.tgz && rm holdfast-*.tgz

@@ -48,6 +48,8 @@ function declaredNames(file: string): string[] {
       const { declaration, specifiers } = node;
       if (declaration && "id" in declaration && declaration.id?.type === "Identifier")
         return [declaration.id.name];
+      if (declaration?.type === "VariableDeclaration")
+        return declaration.declarations.flatMap(({ id }) => (id.type === "Identifier" ? [id.name] : []));
       return specifiers.map(({ exported }) => (exported.type === "Literal" ? exported.value : exported.name));
     })
     .sort();

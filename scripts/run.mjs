@@ -1,5 +1,4 @@
-// Runs one of this repository's TypeScript scripts, even in a fresh clone. `setup.mjs && node …` wouldn't work, because
-// the shell would reuse the system `node` instead of the newly installed one.
+// Runs one of this repository's TypeScript scripts with the workspace's tools on PATH, even in a fresh clone.
 import { argv } from "node:process";
 import { run } from "./workspace.mjs";
 import "./setup.mjs";

@@ -1,5 +1,5 @@
 // `npm start` installs the libraries (but not the workspace tools), builds the package, and runs the demo. It works in
-// a fresh clone with Node 20 and npm.
+// a fresh clone with only Node and npm.
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { execPath, exit } from "node:process";
@@ -8,13 +8,10 @@ import { install, ROOT } from "./workspace.mjs";
 await install("build");
 console.error("Building the package");
 await Promise.all([run("scripts/package/build.ts", "--no-types"), run("scripts/start/install-database.ts")]);
-const { register } = await import("tsx/esm/api");
-register();
 await import("./start.ts");
 
 /** @param {string[]} args */
 async function run(...args) {
-  const nodeArgs = ["--import", import.meta.resolve("tsx"), ...args];
-  const [code] = await once(spawn(execPath, nodeArgs, { cwd: ROOT, stdio: "inherit" }), "close");
+  const [code] = await once(spawn(execPath, args, { cwd: ROOT, stdio: "inherit" }), "close");
   if (code !== 0) exit(1);
 }

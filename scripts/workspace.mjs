@@ -1,29 +1,29 @@
-// Installs the workspace and runs its tools with only Node 20 and npm. It's JavaScript because Node 20 can't load
-// TypeScript. Progress goes to stderr, because the output of `npm pack --silent` is used as a filename.
+// Installs the workspace and runs its tools with only Node and npm. It's JavaScript because Node won't run TypeScript
+// under `node_modules`, where some package managers build a Git install. Progress goes to stderr, because the output of
+// `npm pack --silent` is used as a filename.
 import { execFile, spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, realpathSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { env, execPath, exit, platform } from "node:process";
+import { env, execPath, exit, platform, versions } from "node:process";
 import { fileURLToPath } from "node:url";
 
 export const ROOT = fileURLToPath(new URL("..", import.meta.url));
-const { packageManager } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
+const { packageManager, engines } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
 
-/**
- * pnpm flags that install only the package's libraries and the tools that build it on Node 20 or later. That's a tenth
- * of the full install.
- */
-const BUILD_ONLY_FLAGS = [
-  "--prod",
-  "--filter=./packages/*",
-  "--filter=./scripts",
-  "--config.node-version=20.19.0",
-];
+// npm only warns about `engines`, and an older Node would fail later with a syntax error.
+const minimumNode = Number(engines.node.replace(">=", ""));
+if (Number.parseInt(versions.node, 10) < minimumNode)
+  fail(
+    `Holdfast needs Node ${minimumNode} or later, but this is Node ${versions.node}. Install it from https://nodejs.org.`,
+  );
+
+/** pnpm flags that install only the package's libraries and the tools that build it, a tenth of the full install. */
+const BUILD_ONLY_FLAGS = ["--prod", "--filter=./packages/*", "--filter=./scripts"];
 
 /** How long a check of an existing install may run before it says what it's doing. */
 const SILENT_UPDATE_MS = 3000;
 
-// The workspace installs its own Node, pnpm, and possibly Redis here.
+// The workspace installs its own pnpm, and possibly Redis, here.
 env.PATH = [join(ROOT, "node_modules/.bin"), env.PATH].join(delimiter);
 
 /**
@@ -36,7 +36,7 @@ export async function install(target) {
   const isInstalled =
     isFullInstall() || (target === "build" && existsSync(join(ROOT, "scripts/node_modules/tsx")));
   // pnpm already updates the installation before running a script.
-  if (isInstalled && env.npm_config_user_agent?.startsWith("pnpm/")) return createGlobalPackageFolders();
+  if (isInstalled && env.npm_config_user_agent?.startsWith("pnpm/")) return;
   if (!isInstalled) console.error(`Installing ${target} dependencies (first run only)`);
   const notice = isInstalled
     ? setTimeout(console.error, SILENT_UPDATE_MS, "Updating dependencies")
@@ -46,8 +46,6 @@ export async function install(target) {
   // times longer than the install. `.ci/run` has already done that for every merged commit.
   await pnpm("install", "--frozen-lockfile", "--prefer-offline", "--trust-lockfile", ...filterFlags);
   clearTimeout(notice);
-  // The install may have added a Node.
-  createGlobalPackageFolders();
 }
 
 /**
@@ -56,7 +54,6 @@ export async function install(target) {
  * @param {string[]} args
  */
 export async function pnpm(...args) {
-  createGlobalPackageFolders();
   const pnpmArgs = ["--reporter=append-only", ...args];
   // npx takes seconds to scan a full install, so try the workspace's own pnpm first.
   let result = isFullInstall() ? await capture("pnpm", pnpmArgs) : undefined;
@@ -93,14 +90,6 @@ function capture(program, args) {
 
 function isFullInstall() {
   return existsSync(join(ROOT, "node_modules/turbo"));
-}
-
-/** npm 10's `npx` crashes unless there's a `lib` folder next to Node's `bin`, and a Node installed from npm has none. */
-function createGlobalPackageFolders() {
-  for (const node of [execPath, join(ROOT, "node_modules/.bin/node")].filter(existsSync)) {
-    const [nodePackage] = /^.*\/node_modules\/[^/]+(?=\/bin\/node$)/.exec(realpathSync(node)) ?? [];
-    if (nodePackage) mkdirSync(join(nodePackage, "lib"), { recursive: true });
-  }
 }
 
 /**

@@ -19,7 +19,7 @@ body:
     id: runtime
     attributes:
       label: Runtime
-      placeholder: Node 22 on Vercel, or Cloudflare Workers
+      placeholder: Node 26 on Vercel, or Cloudflare Workers
     validations:
       required: true
   - type: input

@@ -44,7 +44,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 20 # oldest supported version; the workspace installs its own Node for tooling
+          node-version: 26
       # The runner already has Chrome, Firefox, and conda (used to install other Redis versions).
       - run: sudo apt-get update && sudo apt-get install --yes redis-server lua-check
       - if: matrix.group == 'apps' && inputs.all-tests

@@ -42,7 +42,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       # Each workflow run gets its own range of 1,000 seeds, above any used in the tests or docs.
       - run: npm run simulate -- ${{ matrix.options }} --jobs "$(nproc)" ${NEW_SEEDS:+--from $((100000 + GITHUB_RUN_NUMBER * 1000))}
         env:
@@ -57,7 +57,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       - run: HOLDFAST_PROPERTY_SEED=$((100000 + GITHUB_RUN_NUMBER * 1000)) npm test -- simulation test/service/simulation/faults
         env:
           HOLDFAST_SERVICE_SEEDS: 40
@@ -71,7 +71,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       - run: HOLDFAST_PROPERTY_SEED=$((100000 + GITHUB_RUN_NUMBER * 1000)) npm test -- test/service/simulation/late-requests
         env:
           HOLDFAST_LATE_SEEDS: 100

@@ -38,7 +38,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: node scripts/verify-lockfile.mjs
       # This is a separate step so that install scripts can't see the secrets.
       - run: npm run setup

@@ -28,17 +28,3 @@ export async function waitAtMost(timeoutMs: number, work: Promise<unknown>): Pro
   await Promise.race([work, sleep(timeoutMs, undefined, timeoutController).catch(() => {})]);
   timeoutController.abort();
 }
-
-/**
- * Use this instead of `AbortSignal.timeout` inside `AbortSignal.any`. Node 20 garbage-collects a timeout signal that
- * only `AbortSignal.any` references, so the timeout never fires. Here the timer references the signal, which prevents
- * that. The timer doesn't keep the process alive.
- */
-export function abortAfter(timeoutMs: number): AbortSignal {
-  const controller = new AbortController();
-  setTimeout(
-    () => controller.abort(new DOMException("The operation timed out.", "TimeoutError")),
-    timeoutMs,
-  ).unref();
-  return controller.signal;
-}

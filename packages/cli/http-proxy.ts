@@ -11,19 +11,13 @@ export function proxyHint(): string {
 
 /**
  * Routes requests through the proxy set in the environment, as curl and npm do. Node's `fetch` ignores that proxy by
- * default. Older Node versions have no API to enable the proxy, so {@link proxyHint} tells the user what to do instead.
+ * default.
  *
  * @param bypassLoopback - Always bypass the proxy for loopback addresses.
  */
 export function useProxy(env: Readonly<NodeJS.ProcessEnv>, bypassLoopback = false): void {
   const proxyVariable = PROXY_VARIABLES.find((variable) => env[variable]);
   if (proxyVariable === undefined) return;
-  const { setGlobalProxyFromEnv } = http as Partial<typeof http>;
-  if (!setGlobalProxyFromEnv) {
-    if (env.NODE_USE_ENV_PROXY !== "1")
-      currentProxyHint = ` ${proxyVariable} is set, but Node ${process.versions.node} ignores it. Use Node 24.14 or newer, or set NODE_USE_ENV_PROXY=1 on Node 22.21+ or 24.5+.`;
-    return;
-  }
   const [httpsProxy, httpProxy] = [env.https_proxy || env.HTTPS_PROXY, env.http_proxy || env.HTTP_PROXY].map(
     (url) => url && (url.includes("://") ? url : `http://${url}`),
   );
@@ -34,7 +28,7 @@ export function useProxy(env: Readonly<NodeJS.ProcessEnv>, bypassLoopback = fals
       ? LOOPBACK_HOSTS
       : [];
   try {
-    setGlobalProxyFromEnv({
+    http.setGlobalProxyFromEnv({
       ...(httpsProxy && { https_proxy: httpsProxy }),
       ...(httpProxy && { http_proxy: httpProxy }),
       no_proxy: [env.no_proxy || env.NO_PROXY, ...bypassedHosts].filter(Boolean).join(","),

@@ -1,5 +1,4 @@
 import type { Store } from "@holdfast/sdk";
-import { abortAfter } from "./background-work.ts";
 import { EXIT, Failure } from "./failures-and-exit-codes.ts";
 import { refusePartialScans } from "./refuse-partial-scans.ts";
 
@@ -40,7 +39,10 @@ export async function tcpStore(
   client.on("error", (error) => {
     lastError = error;
   });
-  const connectSignal = AbortSignal.any([abortAfter(CONNECT_TIMEOUT_MS), ...(signal ? [signal] : [])]);
+  const connectSignal = AbortSignal.any([
+    AbortSignal.timeout(CONNECT_TIMEOUT_MS),
+    ...(signal ? [signal] : []),
+  ]);
   const abortPromise = new Promise((_, reject) =>
     connectSignal.addEventListener("abort", reject, { once: true }),
   );

@@ -25,6 +25,7 @@ export const zodVersionCheck: Plugin = {
         if (installed.core === undefined) throw new Error(${JSON.stringify(OLD_VERSION_MESSAGE)});
         return installed;
       }
-      export const z = /* @__PURE__ */ checked();`;
+      export const z = /* @__PURE__ */ checked();
+      export const ZodType = /* @__PURE__ */ (() => checked().ZodType)();`;
   },
 };

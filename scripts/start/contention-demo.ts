@@ -1,4 +1,3 @@
-import { setMaxListeners } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Gateway } from "../../packages/dev/gateway/index.ts";
 import { createClient } from "../../packages/sdk/client/index.ts";
@@ -34,8 +33,6 @@ export async function runContentionDemo(
   // If one client fails, the result is useless, so stop the others.
   const failureController = new AbortController();
   const stopSignal = AbortSignal.any([signal, failureController.signal]);
-  // Node 20 warns about more than ten listeners.
-  setMaxListeners(0, stopSignal);
 
   let lastFinishedAt: number | undefined;
   await meter.reset();

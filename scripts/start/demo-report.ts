@@ -108,10 +108,7 @@ interface Addresses {
   readonly token: string;
 }
 
-/**
- * Commands to paste into another terminal. Nothing is indented, because a heredoc terminator must start its line. The
- * example is JavaScript because the user may have Node 20.
- */
+/** Commands to paste into another terminal. Nothing is indented, because a heredoc terminator must start its line. */
 export function nextSteps(addresses: Addresses): string {
   return `Try it from another terminal. Acquire a lock over HTTP, inspect it, and try to
 acquire it again while it's held, which returns 409:

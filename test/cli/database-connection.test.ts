@@ -135,22 +135,12 @@ onRealEngine("CLI connection settings", (fixture) => {
       expect(await run(env)).toMatchObject({ code: 0, out: "ran\n", err: "" });
     });
 
-    it.each([
-      ["the proxy is unreachable", "HTTP_PROXY", {}, "Requests go through the proxy set in HTTP_PROXY"],
-      [
-        "the Node version has no proxy support",
-        "HTTPS_PROXY",
-        {
-          NODE_OPTIONS: `--import=data:text/javascript,import(${encodeURIComponent("'node:http'")}).then(h=>{delete(h.default.setGlobalProxyFromEnv)})`,
-        },
-        "ignores it. Use Node 24.14 or newer",
-      ],
-    ])("exits with code 69 and explains the cause if %s", async (_what, variable, env, text) => {
+    it("exits with code 69 and explains the cause if the proxy is unreachable", async () => {
       const unused = `http://127.0.0.1:${await freePort()}`;
-      expect(await run({ ...inside, [variable]: unused, ...env })).toMatchObject({
+      expect(await run({ ...inside, HTTP_PROXY: unused })).toMatchObject({
         code: 69,
         out: "",
-        err: expect.stringContaining(text),
+        err: expect.stringContaining("Requests go through the proxy set in HTTP_PROXY"),
       });
     });
   });

@@ -86,7 +86,7 @@ onEveryEngine("P9 resource leaks", (f) => {
     const lease = await granted;
     const aborted = Promise.allSettled(Array.from({ length: 12 }, () => locks.acquire(name, { signal })));
     await untilWaiting(f, name, 12);
-    // Node 20 warns at 11 or more listeners.
+    // Some runtimes warn at 11 or more listeners.
     expect(listeners.size).toBe(1);
     caller.abort();
     await aborted;

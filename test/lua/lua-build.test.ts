@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";
 import {
   bootValkey,
@@ -138,13 +138,13 @@ describe("build-time specialization of Form.encode and Form.decode", () => {
 
   it.each([" ", ","])(
     "gives the same results as the generic code in delimited.lua with the separator %j",
-    (separator) => {
+    async (separator) => {
       const built = build("return Sample.built(ARGV[1])", formModule(separator));
       const plain = build("return Sample.plain(ARGV[1])", formModule(separator));
       expect([built, plain].map((source) => source.includes("separator"))).toEqual([false, true]);
       const field = fc.constantFrom("", "0", "-3", "1.5", "1800000000000001", "x", "é%1\t\n\0", " ", ",");
       const outcomes = new Set<boolean>();
-      fc.assert(
+      await fc.assert(
         fc.property(fc.array(field, { maxLength: 5 }), (fields) => {
           const expected = run(plain, fields.join(separator));
           expect(run(built, fields.join(separator))).toEqual(expected);

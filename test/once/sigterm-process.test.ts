@@ -3,7 +3,7 @@ import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it, onTestFinished, vi } from "vitest";
 import { ENTRIES } from "../../scripts/package/entries.ts";
 import { read } from "../docs/fault-injection/code-samples.ts";
@@ -150,7 +150,7 @@ onRealEngine("the graceful shutdown example, run as a real process", (f) => {
     await f.gateway.command("MSET", tokenKey, "0", cartKey, CART);
     // With no drain time, the clients close while handlers are running.
     const start = () => startServer(provider.url, tokenKey, cartKey, "0");
-    const moments = fc.sample(fc.noBias(fc.nat(ORDERS * ORDER_EVERY_MS)), ROUNDS);
+    const moments = await fc.sample(fc.noBias(fc.nat(ORDERS * ORDER_EVERY_MS)), { numRuns: ROUNDS });
 
     let server = await start();
     for (const atMs of moments) {

@@ -75,7 +75,7 @@ it("every script in dist is reachable from an entry point that the license check
 async function librariesIn(input: string[], usersOwn: readonly string[]): Promise<string[]> {
   const chunks = await bundle({ input, external: usersOwn.map((name) => new RegExp(`^${name}(?:/|$)`)) });
   const sources = chunks.flatMap(({ map, fileName }) =>
-    (map?.sources ?? []).map((source) => resolve(DIST, dirname(fileName), source)),
+    (map?.sources ?? []).map((source) => resolve(DIST, dirname(fileName), source ?? "")),
   );
   return [...new Set(sources.flatMap((path) => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []))];
 }

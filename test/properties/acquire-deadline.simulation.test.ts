@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { manualClock } from "../../packages/dev/testing/index.ts";
 import { sleep } from "../../packages/sdk/core/clock.ts";
@@ -47,7 +47,7 @@ describe("acquire and acquireAll on a free lock", () => {
     const scenes = fc.record({ seed, call: calls, waitMs: waits, roundTripMs: roundTrips(500), kinds });
     const spare = fc.oneof(between(0, 600), between(0, 20_000));
     await fc.assert(
-      fc.asyncProperty(scenes, spare, async ({ seed, call, waitMs, roundTripMs, kinds }, spareMs) => {
+      fc.property(scenes, spare, async ({ seed, call, waitMs, roundTripMs, kinds }, spareMs) => {
         const { clock, locks } = duringOutage(seed, roundTripMs, kinds, waitMs - spareMs);
         expect((await outcomeOf(clock, CALLS[call](locks, waitMs), TTL_MS)).outcome).toBe("ok");
       }),
@@ -67,7 +67,7 @@ describe("acquire and acquireAll on a free lock", () => {
   it("fail in a permanent outage after at least waitMs and at most max(waitMs, 5 s) + 0.5 s", async () => {
     const scenes = fc.record({ seed, call: calls, waitMs: waits, roundTripMs: roundTrips(500), kinds });
     await fc.assert(
-      fc.asyncProperty(scenes, async ({ seed, call, waitMs, roundTripMs, kinds }) => {
+      fc.property(scenes, async ({ seed, call, waitMs, roundTripMs, kinds }) => {
         const { clock, locks } = duringOutage(seed, roundTripMs, kinds, Number.POSITIVE_INFINITY);
         const { outcome, atMs } = await outcomeOf(clock, CALLS[call](locks, waitMs), 21_000);
         expect(kinds.includes("failover") ? ["unavailable", "refused"] : ["unavailable"]).toContain(outcome);
@@ -80,7 +80,7 @@ describe("acquire and acquireAll on a free lock", () => {
 
   it("succeed with any waitMs on a slow network if they succeed with waitMs: 0", async () => {
     await fc.assert(
-      fc.asyncProperty(seed, calls, waits, roundTrips(4000), async (seed, call, waitMs, roundTripMs) => {
+      fc.property(seed, calls, waits, roundTrips(4000), async (seed, call, waitMs, roundTripMs) => {
         const outcomeWith = async (waitMs: number) => {
           const { clock, locks } = setUp(seed, { roundTripMs });
           return (await outcomeOf(clock, CALLS[call](locks, waitMs), TTL_MS)).outcome;
@@ -100,7 +100,7 @@ describe("acquire and acquireAll on a free lock", () => {
       roundTripMs: roundTrips(500),
     });
     await fc.assert(
-      fc.asyncProperty(scenes, between(0, 20_000), async ({ seed, call, waitMs, roundTripMs }, blockedMs) => {
+      fc.property(scenes, between(0, 20_000), async ({ seed, call, waitMs, roundTripMs }, blockedMs) => {
         const { clock, locks } = setUp(seed, { roundTripMs });
         const calling = CALLS[call](locks, waitMs);
         clock.freeze(blockedMs);
@@ -119,7 +119,7 @@ it("extend succeeds if an outage ends at least a second before the lease expires
     kind: fc.constantFrom(...OUTAGES),
   });
   await fc.assert(
-    fc.asyncProperty(scenes, async ({ seed, ttlMs, roundTripMs, kind }) => {
+    fc.property(scenes, async ({ seed, ttlMs, roundTripMs, kind }) => {
       let untilMs = 0;
       const { clock, locks } = setUp(seed, {
         roundTripMs,
@@ -161,23 +161,20 @@ it("acquire with maxRequests gets the lock in time if it's free four round trips
     hasStream: fc.boolean(),
   });
   await fc.assert(
-    fc.asyncProperty(
-      scenes,
-      async ({ seed, maxRequests, waitMs, roundTripMs, spareMs, holder, hasStream }) => {
-        const { clock, database, locks } = setUp(seed, { roundTripMs });
-        const freeAtMs = Math.max(waitMs - 4 * Math.max(roundTripMs, 25) - spareMs, 500);
-        const other = createLocks({ store: database, clock });
-        if (holder === "renews and releases")
-          void other.request("a", { ttlMs: 3000 }, () => sleep(clock, freeAtMs));
-        else {
-          const lease = await other.acquire("a", { ttlMs: holder === "dies" ? freeAtMs : 2 * waitMs });
-          if (holder === "releases") clock.setTimeout(() => void lease.release(), freeAtMs);
-        }
-        const waiter = hasStream ? createLocks({ store: database, clock }) : locks;
-        const waiting = waiter.acquire("a", { maxRequests, waitMs });
-        expect((await outcomeOf(clock, waiting, waitMs + 3 * roundTripMs + 100)).outcome).toBe("ok");
-      },
-    ),
+    fc.property(scenes, async ({ seed, maxRequests, waitMs, roundTripMs, spareMs, holder, hasStream }) => {
+      const { clock, database, locks } = setUp(seed, { roundTripMs });
+      const freeAtMs = Math.max(waitMs - 4 * Math.max(roundTripMs, 25) - spareMs, 500);
+      const other = createLocks({ store: database, clock });
+      if (holder === "renews and releases")
+        void other.request("a", { ttlMs: 3000 }, () => sleep(clock, freeAtMs));
+      else {
+        const lease = await other.acquire("a", { ttlMs: holder === "dies" ? freeAtMs : 2 * waitMs });
+        if (holder === "releases") clock.setTimeout(() => void lease.release(), freeAtMs);
+      }
+      const waiter = hasStream ? createLocks({ store: database, clock }) : locks;
+      const waiting = waiter.acquire("a", { maxRequests, waitMs });
+      expect((await outcomeOf(clock, waiting, waitMs + 3 * roundTripMs + 100)).outcome).toBe("ok");
+    }),
     { ...RUNS, numRuns: 200 },
   );
 });
@@ -190,7 +187,7 @@ it("acquire gets a lock that's free four round trips before waitMs elapses, even
     spareMs: between(0, 6000),
   });
   await fc.assert(
-    fc.asyncProperty(scenes, async ({ seed, waitMs, roundTripMs, spareMs }) => {
+    fc.property(scenes, async ({ seed, waitMs, roundTripMs, spareMs }) => {
       const { clock, database } = setUp(seed, { roundTripMs });
       const subscribe = async () => ({ closed: new Promise<void>(() => {}) });
       const store = { ...slowStore(clock, database, { roundTripMs }), subscribe };

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { manualClock } from "../../packages/dev/testing/index.ts";
 import { createLocks } from "../../packages/sdk/core/index.ts";
@@ -75,7 +75,7 @@ describe("P12 argument validation", () => {
     async (_, { values, isValid: good, call }) => {
       const client = unauthorizedClient();
       await fc.assert(
-        fc.asyncProperty(values, async (value) => {
+        fc.property(values, async (value) => {
           const fate = await callResult(client, () => call(client, value));
           expect(fate).toBe(good(value) ? "sent" : "refused");
         }),
@@ -87,7 +87,7 @@ describe("P12 argument validation", () => {
   it("acquireAll(names) accepts the documented values and rejects others with invalid-argument before sending a request", async () => {
     const client = unauthorizedClient();
     await fc.assert(
-      fc.asyncProperty(listOfNames.values, async (value) => {
+      fc.property(listOfNames.values, async (value) => {
         const isValid = listOfNames.isValid(value);
         const lockNames = isValid ? (value as string[]) : [];
         const fate = await callResult(client, () => client.locks.acquireAll(bad(value)), lockNames);
@@ -125,7 +125,7 @@ describe("P12 argument validation", () => {
     );
     const field = fc.constantFrom(...Object.keys(fields));
     await fc.assert(
-      fc.asyncProperty(field, value, async (field, value) => {
+      fc.property(field, value, async (field, value) => {
         const json = { ...leaseJson, [field]: value };
         const call = async () => {
           const lease = client.locks.adopt(json);
@@ -144,7 +144,7 @@ describe("P12 argument validation", () => {
   it("adopt() throws invalid-argument for any value that isn't a serialized lease", async () => {
     const clock = manualClock();
     const locks = createLocks({ store: { run: () => expect.fail("sent") }, clock });
-    fc.assert(
+    await fc.assert(
       fc.property(anything, (value) => {
         expect(() => locks.adopt(value)).toThrow(expect.objectContaining({ code: "invalid-argument" }));
         expect(clock.pendingTimers).toBe(0);

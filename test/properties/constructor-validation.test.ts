@@ -1,5 +1,5 @@
 import { inspect } from "node:util";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { manualClock } from "../../packages/dev/testing/index.ts";
 import {
@@ -134,9 +134,9 @@ const makers: Record<string, Maker> = {
 describe("P12 constructor option validation", () => {
   it.each(Object.entries(makers))(
     "%s accepts the documented options and throws invalid-argument for any others",
-    (_, { optionLimits: takes, needs, make }) => {
+    async (_, { optionLimits: takes, needs, make }) => {
       const seen = { true: 0, false: 0 };
-      fc.assert(
+      await fc.assert(
         fc.property(limits.arbitraryOptions(takes), (given) => {
           const filled = limits.isRecord(given) ? { ...given } : given;
           // Usually fill in the database options, so the other options get tested too.

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { HoldfastError, restStore } from "../../packages/sdk/core/index.ts";
 import { readEventStream } from "../../packages/sdk/core/store/rest-protocol.ts";
@@ -65,7 +65,7 @@ describe("server-sent event streams", () => {
 
   it("readEventStream emits every complete data line, for any bytes and chunk boundaries", async () => {
     await fc.assert(
-      fc.asyncProperty(garbage, splitPositions, async (bytes, cuts) => {
+      fc.property(garbage, splitPositions, async (bytes, cuts) => {
         const heard: string[] = [];
         await readEventStream(
           streamOf(splitBytes(bytes, cuts)),
@@ -92,7 +92,7 @@ describe("server-sent event streams", () => {
       cuts: splitPositions,
     });
     await fc.assert(
-      fc.asyncProperty(answers, async ({ status, type, confirmed, bytes, ending, cuts }) => {
+      fc.property(answers, async ({ status, type, confirmed, bytes, ending, cuts }) => {
         const clock = recordingClock();
         const before = encoder.encode(confirmed ? `data: subscribe,${CHANNEL},1\n\n` : "");
         const all = Uint8Array.from([...before, ...bytes]);

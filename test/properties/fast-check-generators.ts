@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** Any UTF-16 code unit, biased toward surrogates and characters that are special in keys. */
 const codeUnit = fc.oneof(

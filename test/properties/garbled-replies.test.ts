@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it, vi } from "vitest";
 import { faultyFetch } from "../../packages/dev/testing/index.ts";
 import { HoldfastError, type Lease } from "../../packages/sdk/core/index.ts";
@@ -16,7 +16,7 @@ describe("P1 implausible server replies", () => {
       fc.integer({ min: TTL_MS - 2, max: TTL_MS + 2 }),
     );
     await fc.assert(
-      fc.asyncProperty(whole, remaining, whole, fc.boolean(), async (fence, remaining, now, several) => {
+      fc.property(whole, remaining, whole, fc.boolean(), async (fence, remaining, now, several) => {
         const single = ["granted", fence + 1, remaining, "owner", now];
         const result = several ? ["granted", remaining, "owner", now, fence, fence + 1] : single;
         const clock = recordingClock();

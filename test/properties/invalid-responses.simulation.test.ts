@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { RestStoreOptions } from "../../packages/sdk/core/index.ts";
 import { calls, createTestClient, TOKEN } from "./client-call-fixtures.ts";
@@ -75,7 +75,7 @@ describe("P4, P10 invalid responses from the Redis REST endpoint", () => {
 
   it("the HTTP status determines the error code for any content type and any invalid body without an error field", async () => {
     await fc.assert(
-      fc.asyncProperty(someCall, statuses, types, bodies, async (call, status, type, body) => {
+      fc.property(someCall, statuses, types, bodies, async (call, status, type, body) => {
         fc.pre(status !== 200 || body !== GRANT);
         const { code } = await errorOf(
           call,
@@ -103,7 +103,7 @@ describe("P4, P10 invalid responses from the Redis REST endpoint", () => {
     const grant = ["granted", 5, 1000, "owner", 1000];
     const result = fc.constantFrom(undefined, grant, null, 1, "OK");
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         someCall,
         statuses,
         words,
@@ -127,7 +127,7 @@ describe("P4, P10 invalid responses from the Redis REST endpoint", () => {
       fc.constantFrom("-1", "0", "1e9", "Infinity", "NaN", "0x10", `${"9".repeat(400)}`),
     );
     await fc.assert(
-      fc.asyncProperty(someCall, fc.constantFrom(429, 503), header, async (call, status, after) => {
+      fc.property(someCall, fc.constantFrom(429, 503), header, async (call, status, after) => {
         const { code } = await errorOf(
           call,
           async () => new Response("", { status, headers: { "retry-after": after } }),
@@ -150,7 +150,7 @@ describe("P4, P10 invalid responses from the Redis REST endpoint", () => {
     );
     const how = fc.constantFrom("throws", "rejects", "answers");
     await fc.assert(
-      fc.asyncProperty(someCall, reason, how, async (call, reason, how) => {
+      fc.property(someCall, reason, how, async (call, reason, how) => {
         const fetch = () => {
           if (how === "throws") throw reason;
           return how === "rejects" ? Promise.reject(reason) : Promise.resolve(reason as Response);
@@ -164,7 +164,7 @@ describe("P4, P10 invalid responses from the Redis REST endpoint", () => {
   it('calls reject with "unavailable" if the response body is interrupted', async () => {
     const chunks = fc.array(fc.uint8Array({ maxLength: 20 }), { maxLength: 5 });
     await fc.assert(
-      fc.asyncProperty(someCall, chunks, async (call, chunks) => {
+      fc.property(someCall, chunks, async (call, chunks) => {
         const fetch = async () => new Response(streamOf(chunks, "breaks"));
         expect((await errorOf(call, fetch)).code).toBe("unavailable");
       }),

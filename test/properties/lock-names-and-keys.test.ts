@@ -1,5 +1,5 @@
 import slotOf from "cluster-key-slot";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createGuard, createLocks, HoldfastError, type Store } from "../../packages/sdk/core/index.ts";
 import { buildLockKeys, parseLockName } from "../../packages/sdk/core/lock-names-and-keys.ts";
@@ -74,9 +74,9 @@ const pairs: fc.Arbitrary<Pair> = fc.oneof(
 const slots = (keys: Iterable<string>) => new Set([...keys].map((key) => slotOf(bytesOf(key))));
 
 describe("P11 lock names and Redis keys", () => {
-  it("a simple name appears unescaped in its key, and parseLockName recovers any name from its key", () => {
+  it("a simple name appears unescaped in its key, and parseLockName recovers any name from its key", async () => {
     expect(buildLockKeys("app", "invoice:42/émile-🔒")[0]).toBe("app:{invoice:42/émile-🔒}");
-    fc.assert(
+    await fc.assert(
       fc.property(namespaces, names, (namespace, name) => {
         expect(parseLockName(namespace, buildLockKeys(namespace, name)[0] ?? "")).toBe(name);
       }),
@@ -85,7 +85,7 @@ describe("P11 lock names and Redis keys", () => {
 
   it("all of a lock's keys are in the same cluster slot, for every method", async () => {
     await fc.assert(
-      fc.asyncProperty(namespaces, names, async (namespace, name) => {
+      fc.property(namespaces, names, async (namespace, name) => {
         const keys = await keysBehind(namespace, name);
         expect(keys.size).toBeGreaterThan(1);
         expect(slots(keys).size).toBe(1);
@@ -95,7 +95,7 @@ describe("P11 lock names and Redis keys", () => {
 
   it("different names or namespaces never share a key, and keys survive JSON and UTF-8 encoding", async () => {
     await fc.assert(
-      fc.asyncProperty(pairs, async ([namespace, name, otherSpace, otherName]) => {
+      fc.property(pairs, async ([namespace, name, otherSpace, otherName]) => {
         fc.pre(namespace !== otherSpace || name !== otherName);
         const all = [...(await keysBehind(namespace, name)), ...(await keysBehind(otherSpace, otherName))];
         expect(new Set(all.map((key) => bytesOf(key).toString("hex"))).size).toBe(all.length);
@@ -114,7 +114,7 @@ describe("P11 lock names and Redis keys", () => {
       return sent[0]?.args.at(-1) ?? "";
     };
     await fc.assert(
-      fc.asyncProperty(pairs, async ([namespace, name, otherSpace, otherName]) => {
+      fc.property(pairs, async ([namespace, name, otherSpace, otherName]) => {
         const channel = await channelOf(namespace, name);
         expect(new URL(`subscribe/${channel}`, "https://example.com/").pathname).toBe(
           `/subscribe/${channel}`,
@@ -135,7 +135,7 @@ describe("P11 lock names and Redis keys", () => {
     const { store, sent } = refusing();
     const locks = createLocks({ store });
     await fc.assert(
-      fc.asyncProperty(none, async (name) => {
+      fc.property(none, async (name) => {
         for (const [verb, call] of Object.entries(namedLockCalls))
           expect(await codeOf(() => call(locks, name as string)), verb).toBe("invalid-argument");
         expect(await codeOf(() => locks.acquireAll(["one", name as string, "two"]))).toBe("invalid-argument");
@@ -162,7 +162,7 @@ describe("P11 guarded keys", () => {
       return sent[0].keys[1];
     };
     await fc.assert(
-      fc.asyncProperty(keys, keys, async (key, other) => {
+      fc.property(keys, keys, async (key, other) => {
         const [fence, otherFence] = [await fenceOf(key), await fenceOf(other)];
         fc.pre(fence !== undefined);
         // The fencing token's key can't itself be guarded, so a guarded value never overwrites a token.

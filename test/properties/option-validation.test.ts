@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { OPTIONS } from "../../packages/sdk/core/lease/parse-options.ts";
 import * as limits from "./option-limits.ts";
@@ -31,7 +31,7 @@ describe("P12 option validation", () => {
       const client = unauthorizedClient();
       const fates = new Map<CallResult, number>();
       await fc.assert(
-        fc.asyncProperty(limits.arbitraryOptions(verb.optionLimits), async (options) => {
+        fc.property(limits.arbitraryOptions(verb.optionLimits), async (options) => {
           const fate = await callResult(client, () => verb.call(client, options));
           expect(fate).toBe(expectedResult(verb, options, {}));
           fates.set(fate, (fates.get(fate) ?? 0) + 1);
@@ -48,7 +48,7 @@ describe("P12 option validation", () => {
     async (verb) => {
       const { call, optionLimits: takes, ...rest } = METHODS[verb] as MethodSpec;
       await fc.assert(
-        fc.asyncProperty(
+        fc.property(
           limits.arbitraryOptions(limits.defaults).filter((defaults) => fitsAsDefaults(defaults)),
           limits.arbitraryOptions(takes),
           async (defaults, options) => {

@@ -1,6 +1,6 @@
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { inspect } from "node:util";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect } from "vitest";
 import { HoldfastError } from "../../packages/sdk/core/index.ts";
 import type { RecordingClock } from "./invalid-delay-detecting-clock.ts";

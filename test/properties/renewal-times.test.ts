@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createLocks, type Lease, type Store } from "../../packages/sdk/core/index.ts";
 import { recordingClock } from "./invalid-delay-detecting-clock.ts";
@@ -66,7 +66,7 @@ describe("P8 renewal timing", () => {
   it("each renewal is sent before the lease expires, isn't sent too early, and never extends past maxHoldMs", async () => {
     let renewals = 0;
     await fc.assert(
-      fc.asyncProperty(scenes, async ({ scale, leases, delay }) => {
+      fc.property(scenes, async ({ scale, leases, delay }) => {
         const clock = recordingClock();
         const known = new Map<string, Known>();
         const violations: string[] = [];

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { createLocks, HoldfastError, restStore } from "../../packages/sdk/core/index.ts";
 import { type TryOutcome, withRetries } from "../../packages/sdk/core/store/index.ts";
@@ -33,7 +33,7 @@ describe("retries", () => {
   it("withRetries follows the time limit and backoff policy, and gives up only when out of retries or time", async () => {
     let retried = 0;
     await fc.assert(
-      fc.asyncProperty(scenes, async ({ policy, timeoutMs, budgetMs, attemptMs, tries }) => {
+      fc.property(scenes, async ({ policy, timeoutMs, budgetMs, attemptMs, tries }) => {
         const clock = recordingClock();
         const limited = budgetMs !== undefined && budgetMs !== Number.POSITIVE_INFINITY;
         const longestPauseMs = limited ? budgetMs : Math.max(timeoutMs, policy.maxDelayMs);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type ManualClock, manualClock } from "../../packages/dev/testing/index.ts";
 import { instant, msUntil } from "../../packages/sdk/core/clock.ts";
@@ -66,7 +66,7 @@ describe("P1 leases granted through a notification", () => {
   it("the client never considers a lease valid after it expires on the server, despite delays and clock faults", async () => {
     let relied = 0;
     await fc.assert(
-      fc.asyncProperty(scenes, async ({ start, steady, trouble, happenings }) => {
+      fc.property(scenes, async ({ start, steady, trouble, happenings }) => {
         const time = manualClock();
         const clock = faultyClock(time, trouble);
         const server = serverClock(start);

@@ -2,17 +2,15 @@ import { execFileSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { bundleApp } from "../support/bundle-app.ts";
-import { npmNodeFile } from "./executables.ts";
 
-// Node 20 garbage-collects an `AbortSignal.timeout` that only `AbortSignal.any` references. Node 24, which runs the tests,
-// doesn't.
+// Node has garbage-collected an `AbortSignal.timeout` that only `AbortSignal.any` references, so that it never fired.
 
 const pathOf = (file: string) => fileURLToPath(new URL(file, import.meta.url));
 
-it("the CLI's timeouts still fire after garbage collection in Node 20", async () => {
+it("the CLI's timeouts still fire after garbage collection", async () => {
   const input = await bundleApp(pathOf("hosts/cli-time-limits.ts"), "node");
   const options = { input, cwd: pathOf("."), timeout: 60_000 };
-  const printed = execFileSync(npmNodeFile(20), ["--expose-gc", "--input-type=module"], options);
+  const printed = execFileSync(process.execPath, ["--expose-gc", "--input-type=module"], options);
   expect(JSON.parse(String(printed))).toEqual({
     oneCheck: "the check timed out",
     allChecks: "the check timed out",

@@ -7,7 +7,7 @@ const binaryPath = (path: string): string =>
 export const denoFile: string = binaryPath("deno/deno");
 export const bunFile: string = binaryPath("bun/bin/bun.exe");
 
-/** Path to the Node 20 or 22 executable, which npm installs on common platforms. */
+/** Path to Node 22, the oldest that serverless platforms offer. npm installs it on common platforms. */
 export function npmNodeFile(major: number): string {
   return binaryPath(`node-${major}-${process.platform}-${process.arch}/bin/node`);
 }

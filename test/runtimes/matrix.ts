@@ -97,7 +97,7 @@ export function npmNode(major: number): Runtime {
   };
 }
 
-/** The Node version that runs the tests: 24, also from npm. */
+/** The Node version that runs the tests. */
 export const currentNode: Runtime = {
   name: `Node ${process.versions.node.split(".")[0]}`,
   unsupportedScenarios: {},

@@ -26,16 +26,7 @@ import { tcpScenarios } from "./scenarios/tcp.ts";
 
 const TOKEN = "runtimes-token";
 const API_KEY = "runtimes-api-key";
-const COLUMNS: readonly Runtime[] = [
-  npmNode(20),
-  npmNode(22),
-  currentNode,
-  workerd,
-  deno,
-  bun,
-  chromium,
-  edgeVm,
-];
+const COLUMNS: readonly Runtime[] = [npmNode(22), currentNode, workerd, deno, bun, chromium, edgeVm];
 const ROWS = [...scenarios, ...tcpScenarios].map(({ name }) => name);
 const LIMIT_MS = 90_000;
 /** Scenarios mostly wait, but running more runtimes concurrently would only slow them down. */

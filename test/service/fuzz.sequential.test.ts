@@ -1,6 +1,6 @@
 import { setImmediate } from "node:timers/promises";
 import { Ajv2020, type ValidateFunction } from "ajv/dist/2020.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Hono } from "hono";
 import { generateSync } from "json-schema-faker";
 import { beforeAll, expect, test } from "vitest";
@@ -197,7 +197,7 @@ test("every response to a random request matches the OpenAPI spec", { timeout: 1
   await send(app, "POST", "/v1/latches/tab:1/count-down", { body: { count: 3, keepMs: 3_600_000 } });
   for (const operation of operations)
     await fc.assert(
-      fc.asyncProperty(drawRequest(document, operation, OPERATOR_KEY), async (drawn) => {
+      fc.property(drawRequest(document, operation, OPERATOR_KEY), async (drawn) => {
         // Generating requests is slow, and some need no I/O. If they blocked the event loop for seconds, the gateway would
         // then close an idle connection just as the service reused it.
         await setImmediate();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 const SHORT_LENGTH = 4000;
 const LENGTH_FACTOR = 8;
@@ -12,9 +12,9 @@ const COMMON_CHARACTERS = [..." \na0.:"];
 export type LongRun = readonly [before: string, repeated: string, after: string];
 
 /** Searches for an input that makes the pattern take superlinear time. Finding none isn't a proof. */
-export function findSuperlinearRun(pattern: RegExp): LongRun | undefined {
+export async function findSuperlinearRun(pattern: RegExp): Promise<LongRun | undefined> {
   const search = (text: string) => text.replace(pattern, "");
-  return longRunsFor(pattern).find(
+  return (await longRunsFor(pattern)).find(
     (run) => measureMs(search, run, SHORT_LENGTH) > SUSPICIOUS_MS && isSuperlinear(search, run),
   );
 }
@@ -41,14 +41,14 @@ function measureMs(
 }
 
 /** Follows a matching text up to some point, repeats a part of it, and then breaks off. */
-function longRunsFor(pattern: RegExp): LongRun[] {
+async function longRunsFor(pattern: RegExp): Promise<LongRun[]> {
   const runs = new Map<string, LongRun>();
   const add = (before: string, repeated: string) => {
     // The NUL stops most character classes, and the line break stops a dot.
     for (const after of repeated ? ["\0", "\n\0\n\0"] : [])
       runs.set(`${before}|${repeated}|${after}`, [before, repeated, after]);
   };
-  for (const sample of sampleMatches(pattern))
+  for (const sample of await sampleMatches(pattern))
     for (let end = 0; end <= sample.length; end++) {
       const before = sample.slice(0, end);
       for (const part of [before.slice(-1), before.slice(-2), ...COMMON_CHARACTERS]) add(before, part);
@@ -58,7 +58,7 @@ function longRunsFor(pattern: RegExp): LongRun[] {
 }
 
 /** fast-check can't generate assertions or backreferences, and is slow for Unicode properties, so these are removed. */
-function sampleMatches({ source, unicode }: RegExp): string[] {
+async function sampleMatches({ source, unicode }: RegExp): Promise<string[]> {
   const looseSource = source
     .replace(/\\p\{\w+\}/g, "\\u200b")
     .replace(/\[(?:\\.|[^\\\]])*\]|\\.|\(\?<?[=!]|[$^]|[*+?}]\?/g, (token) => {
@@ -68,5 +68,5 @@ function sampleMatches({ source, unicode }: RegExp): string[] {
   const matches = fc.stringMatching(new RegExp(`^(?:${looseSource})$`, unicode ? "u" : ""), {
     size: "xsmall",
   });
-  return fc.sample(matches, { seed: 1, numRuns: 8 }).map((sample) => sample.slice(0, 40));
+  return (await fc.sample(matches, { seed: 1, numRuns: 8 })).map((sample) => sample.slice(0, 40));
 }

@@ -55,7 +55,7 @@ export async function startTcpProxy(targetPort: number): Promise<TcpProxy> {
   server.listen(0, "127.0.0.1");
   await once(server, "listening");
 
-  function forward(chunk: Buffer, destination: Socket): void {
+  function forward(chunk: Buffer | string, destination: Socket): void {
     // Timers with equal delays fire in order, so chunks stay in order.
     if (proxy.delayMs > 0) setTimeout(() => destination.writable && destination.write(chunk), proxy.delayMs);
     else destination.write(chunk);

@@ -44,7 +44,7 @@ const exemptStarts = Object.keys(EXEMPT_PATTERNS);
 
 test.each([/\/+$/, /^"+|"+$/g, /^Bearer +(.+)$/, /(?:key|token)\b\S*\s/])(
   "the search finds a slow text for the quadratic pattern %s",
-  (pattern) => expect(findSuperlinearRun(pattern)).toBeDefined(),
+  async (pattern) => expect(await findSuperlinearRun(pattern)).toBeDefined(),
 );
 
 test("every exemption names exactly one pattern", () => {
@@ -53,10 +53,12 @@ test("every exemption names exactly one pattern", () => {
   expect(exemptStarts.filter((start) => countUses(start) !== 1)).toEqual([]);
 });
 
-test("patterns take linear time on long runs of characters", { timeout: 300_000 }, () => {
-  const slowPatterns = patterns
-    .filter(({ pattern }) => !exemptStarts.some((start) => pattern.source.startsWith(start)))
-    .map((found) => ({ ...found, slowRun: findSuperlinearRun(found.pattern) }))
-    .filter(({ slowRun }) => slowRun);
+test("patterns take linear time on long runs of characters", { timeout: 300_000 }, async () => {
+  const slowPatterns: object[] = [];
+  for (const found of patterns) {
+    if (exemptStarts.some((start) => found.pattern.source.startsWith(start))) continue;
+    const slowRun = await findSuperlinearRun(found.pattern);
+    if (slowRun) slowPatterns.push({ ...found, slowRun });
+  }
   expect(slowPatterns, "rewrite each pattern, or limit its input's length and exempt it").toEqual([]);
 });

@@ -1,5 +1,4 @@
 import { execFile } from "node:child_process";
-import { existsSync } from "node:fs";
 import { createServer } from "node:net";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
@@ -11,9 +10,7 @@ import { envWithNode, freshClone, startRun } from "./start-run.ts";
 
 const LIMIT_MS = 120_000;
 const FIRST_GRANT = "   1  ";
-/** The oldest supported Node version. */
-const node = npmNodeFile(20);
-const skip = !existsSync(node) && !process.env.CI;
+const node = process.execPath;
 
 /** Returns the commands at the start of lines, with their continuation lines. */
 const printedCommands = (output: string) => ({
@@ -21,7 +18,7 @@ const printedCommands = (output: string) => ({
   snippet: /^node .*<<'END'\n[\s\S]*?\nEND$/m.exec(output)?.[0] ?? "",
 });
 
-describe("npm start in a fresh clone", { timeout: LIMIT_MS, skip }, () => {
+describe("npm start in a fresh clone", { timeout: LIMIT_MS }, () => {
   let clone: ReturnType<typeof freshClone> & { node: string };
   beforeAll(() => {
     clone = { ...freshClone(), node };
@@ -75,11 +72,14 @@ describe("npm start in a fresh clone", { timeout: LIMIT_MS, skip }, () => {
     await run.expectNothingLeft();
   }, 300_000);
 
-  it.each([
-    ["Node 20", node],
-    ["the newest Node", process.execPath],
-  ])("exits with code 0 after the demo if --once is passed, on %s", async (_, node) => {
-    await using run = await startRun(["--once"], { ...clone, node });
+  it("exits with code 1 and names the required version on an older Node", async () => {
+    await using run = await startRun(["--once"], { ...clone, node: npmNodeFile(22) });
+    await run.endsWith(1);
+    expect(run.output()).toContain("Holdfast needs Node 26 or later, but this is Node 22.");
+  });
+
+  it("exits with code 0 after the demo if --once is passed", async () => {
+    await using run = await startRun(["--once"], clone);
     await run.waitForOutput(FIRST_GRANT);
     await run.endsWith(0);
     await run.expectNothingLeft();

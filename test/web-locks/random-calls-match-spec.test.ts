@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it, vi } from "vitest";
 import { faultyFetch } from "../../packages/dev/testing/index.ts";
 import { restStore } from "../../packages/sdk/core/index.ts";
@@ -168,7 +168,7 @@ class Model {
 onEveryEngine("LockManager compared with a model of the Web Locks specification", (f) => {
   it("matches the model for random call sequences despite network faults", { timeout: 60_000 }, async () => {
     await fc.assert(
-      fc.asyncProperty(bursts, faults, async (drawn, befalls) => {
+      fc.property(bursts, faults, async (drawn, befalls) => {
         const network = faultyFetch();
         const retry = { minDelayMs: 1, maxDelayMs: 1 };
         const store = restStore({ url: f.gateway.url, token: TOKEN, fetch: network.fetch, retry });

@@ -58,7 +58,7 @@ export async function runLoadTest(options: LoadOptions, signal: AbortSignal, lis
     const runMs = options.minutes * 60_000;
     const sampleMs = Math.min(SAMPLE_INTERVAL_MS, runMs / MIN_SAMPLES);
     const startedAt = performance.now();
-    for (let nextSampleMs = sampleMs; nextSampleMs <= runMs; ) {
+    for (let nextSampleMs = sampleMs; nextSampleMs <= runMs;) {
       await sleep(Math.min(COLLECT_INTERVAL_MS, sampleMs), undefined, { signal });
       await collectHolds();
       const elapsedMs = performance.now() - startedAt;

@@ -77,8 +77,8 @@ function reordered(state: State, nodes: number[], tries: number[]): State {
   };
 }
 
-it("encode returns the same encoding for a state regardless of the order of its nodes and attempts", () => {
-  fc.assert(
+it("encode returns the same encoding for a state regardless of the order of its nodes and attempts", async () => {
+  await fc.assert(
     fc.property(walks, orders(NODE_COUNT), orders(TRIES), (choices, nodes, tries) => {
       const state = walk(choices);
       expect(encode(reordered(state, nodes, tries))).toBe(encode(state));

@@ -73,7 +73,7 @@ async function deltaDebug(
     return omittedIds;
   };
   let runs = 0;
-  for (let chunkCount = 2; neededIds.length > 0 && runs < maxRuns; ) {
+  for (let chunkCount = 2; neededIds.length > 0 && runs < maxRuns;) {
     const size = Math.ceil(neededIds.length / chunkCount);
     let smaller: string[] | undefined;
     for (let from = 0; from < neededIds.length && runs < maxRuns && !smaller; from += size) {

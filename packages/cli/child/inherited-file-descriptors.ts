@@ -53,12 +53,9 @@ function findLinuxDescriptors(): number[] {
     .map(({ descriptor }) => descriptor);
 }
 
-/**
- * Outside Linux, pipes and event queues look the same, so only files are passed on. `bigint` avoids a Node 20 bug:
- * after a non-bigint `fstat` of a pipe, Node keeps the result and `import` stops following symlinks.
- */
+/** Outside Linux, pipes and event queues look the same, so only files are passed on. */
 function findRegularFileDescriptors(): number[] {
-  const isFile = (descriptor: number) => fstatSync(descriptor, { bigint: true }).isFile();
+  const isFile = (descriptor: number) => fstatSync(descriptor).isFile();
   return listOpenDescriptors("/dev/fd", isFile).flatMap(({ descriptor, target: isRegularFile }) =>
     isRegularFile ? [descriptor] : [],
   );

@@ -24,7 +24,7 @@ const UNFILLED_SECRETS = {
 };
 
 const NEXT_STEPS = `
-Try it with a local database (Wrangler requires Node 22 or newer):
+Try it with a local database:
   npm run dev              then open http://localhost:8787 and sign in with the HOLDFAST_API_KEY from .dev.vars
 
 To deploy it, replace each null in ${SECRETS_FILE} with a value in double quotes:

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it, vi } from "vitest";
 import { connectionCheck, evictionCheck } from "./checks/connection-clock-and-eviction.ts";
 import { replicasCheck } from "./checks/replicas-and-hash-slots.ts";
@@ -107,8 +107,8 @@ describe("doctor checks against mock servers", () => {
   it.each([1, 9, 64, 124, 146, 255])(
     "the script limit check detects a 250 ms time limit despite varying latency (seed %i)",
     async (seed) => {
+      const random = await fc.sample(fc.integer({ min: 0, max: 40 }), { seed, numRuns: 100 });
       vi.useFakeTimers({ toFake: ["performance", "setTimeout", "clearTimeout"] });
-      const random = fc.sample(fc.integer({ min: 0, max: 40 }), { seed, numRuns: 100 });
       const ran: number[] = [];
       const host = server("Upstash", () => undefined);
       const ask: DoctorDatabase["ask"] = async ([name, , , , count]) => {

@@ -1,5 +1,4 @@
 import { HoldfastError } from "@holdfast/sdk";
-import { abortAfter } from "../background-work.ts";
 import { type Check, type CheckContext, type Finding, statusFromServerError } from "./checks-and-findings.ts";
 import { type DoctorDatabase, NoResponseError, ServerRefused } from "./database-client.ts";
 import { createTemporaryKeys } from "./temporary-keys.ts";
@@ -39,12 +38,12 @@ export async function runChecks(
 ): Promise<CheckResults> {
   const startedAt = performance.now();
   const temporaryKeys = createTemporaryKeys(database, namespace);
-  const overallSignal = AbortSignal.any([signal, abortAfter(TOTAL_TIMEOUT_MS)]);
+  const overallSignal = AbortSignal.any([signal, AbortSignal.timeout(TOTAL_TIMEOUT_MS)]);
   const findings = new Map<Check, CheckFinding>();
   let checkTimeoutMs = CHECK_TIMEOUT_MS;
 
   const runCheck = async (check: Check): Promise<void> => {
-    const checkSignal = AbortSignal.any([overallSignal, abortAfter(checkTimeoutMs)]);
+    const checkSignal = AbortSignal.any([overallSignal, AbortSignal.timeout(checkTimeoutMs)]);
     const context: CheckContext = {
       ...temporaryKeys,
       database: withAbortSignal(checkSignal, database),

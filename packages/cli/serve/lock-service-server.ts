@@ -1,5 +1,5 @@
 import { lookup } from "node:dns/promises";
-import { once, setMaxListeners } from "node:events";
+import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import type { Server, ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -56,8 +56,6 @@ export interface RunningServer {
 export async function startServer(options: ServerOptions): Promise<RunningServer> {
   const { host, port, variables, site, graceMs = SHUTDOWN_GRACE_MS } = options;
   const shutdownController = new AbortController();
-  // Every waiting request adds a listener to this signal. Remove the limit so that Node 20 doesn't warn about a leak.
-  setMaxListeners(0, shutdownController.signal);
   const app = createApp(variables, site, shutdownController.signal);
   /** Open event streams, tracked so that shutdown can close them. Their clients then reconnect. */
   const openEventStreams = new Set<ServerResponse>();

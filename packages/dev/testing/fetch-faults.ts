@@ -126,13 +126,7 @@ async function bufferResponse(response: Response): Promise<Response> {
  * - a function: maps the original body to a new one.
  */
 export type Garbage =
-  | "truncated"
-  | "html"
-  | "empty"
-  | "error"
-  | "huge-numbers"
-  | "wrong-types"
-  | ((body: string) => string);
+  "truncated" | "html" | "empty" | "error" | "huge-numbers" | "wrong-types" | ((body: string) => string);
 
 const HTML_ERROR_PAGE =
   "<!doctype html><html><head><title>Bad gateway</title></head><body>Bad gateway</body></html>";

@@ -9,7 +9,7 @@ const sharedListeners = new WeakMap<AbortSignal, SharedListener>();
  * Calls `callback` once when the signal aborts, and returns an unsubscribe function. Does nothing if the signal is
  * already aborted.
  *
- * A signal's callbacks share one listener, because many waits can use the same signal and Node 20 warns of a leak above
+ * A signal's callbacks share one listener, because many waits can use the same signal and some runtimes warn of a leak above
  * ten listeners.
  */
 export function onAbort(signal: AbortSignal | undefined, callback: () => void): () => void {

@@ -1,4 +1,4 @@
-/** `Promise.withResolvers`, which Node 20 lacks. */
+/** `Promise.withResolvers`, which runtimes with only ES2022 lack. */
 export function withResolvers<T = void>() {
   let resolve: (value: T | PromiseLike<T>) => void = () => {};
   let reject: (reason: unknown) => void = () => {};

@@ -111,7 +111,7 @@ export const drainRejectedBody: MiddlewareHandler = async (c, next) => {
   if (c.res.ok || (readContentLength(request) ?? MAX_DRAIN_BYTES) <= LIMITS.bodyBytes || request.body?.locked)
     return;
   const reader = request.body?.getReader();
-  for (let drainedBytes = 0; drainedBytes <= MAX_DRAIN_BYTES; ) {
+  for (let drainedBytes = 0; drainedBytes <= MAX_DRAIN_BYTES;) {
     const chunk = await reader?.read().catch(() => undefined);
     if (chunk === undefined || chunk.done) return;
     drainedBytes += chunk.value.length;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import type { Json } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
@@ -86,7 +86,7 @@ onEveryEngine("lease metadata", (f) => {
     const name = f.name();
     const { locks } = f.client();
     await fc.assert(
-      fc.asyncProperty(metadata, async (value) => {
+      fc.property(metadata, async (value) => {
         const lease = await locks.acquire(name, { metadata: value as Json });
         const [holder] = (await locks.inspect(name)).holders;
         expect(holder?.metadata).toEqual(JSON.parse(JSON.stringify(value)));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { deriveScheduledTime } from "../../../packages/sdk/cron/schedule/derive-scheduled-time.ts";
 import { parseSchedule } from "../../../packages/sdk/cron/schedule/parse-schedule.ts";
@@ -51,8 +51,8 @@ describe.each(CHANGES)("a schedule in %s around the clock change on %s", (timeZo
   const wall = wallMinutes(timeZone, from - DAY_MS, from + 28 * DAY_MS);
   const moment = fc.integer({ min: from, max: to });
 
-  it("returns the same next and previous run times as a brute-force search of every minute", () => {
-    fc.assert(
+  it("returns the same next and previous run times as a brute-force search of every minute", async () => {
+    await fc.assert(
       fc.property(fields, fc.array(moment, { minLength: 1, maxLength: 8 }), (drawn, moments) => {
         const schedule = parseSchedule(expression(drawn), { timeZone });
         const due = dueTimes(drawn, wall);
@@ -66,14 +66,14 @@ describe.each(CHANGES)("a schedule in %s around the clock change on %s", (timeZo
     );
   });
 
-  it("maps each delivery to its scheduled time if the clock is off by up to skewMs", () => {
+  it("maps each delivery to its scheduled time if the clock is off by up to skewMs", async () => {
     const delivery = fc.record({
       skewMs: fc.integer({ min: 0, max: 600_000 }),
       wrong: fc.double({ min: -1, max: 1, noNaN: true }),
       late: fc.double({ min: 0, max: 0.99, noNaN: true }),
       which: fc.nat(1000),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fields, delivery, (drawn, { skewMs, wrong, late, which }) => {
         const schedule = parseSchedule(expression(drawn), { timeZone });
         const due = dueTimes(drawn, wall).filter((at) => at > from - DAY_MS / 2);

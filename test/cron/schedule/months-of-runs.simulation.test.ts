@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { systemClock } from "../../../packages/sdk/core/index.ts";
 import type { Missed } from "../../../packages/sdk/cron/index.ts";
@@ -107,7 +107,7 @@ onEveryEngine("cron schedules over simulated time", (f) => {
       const keep = fc.record({ keepForMs: fc.constantFrom(MINUTE_MS, DAY_MS) }, { requiredKeys: [] });
       const firings = fc.array(firing, { minLength: 3, maxLength: 8 });
       await fc.assert(
-        fc.asyncProperty(fc.constantFrom(...schedules), keep, firings, async (schedule, kept, drawn) => {
+        fc.property(fc.constantFrom(...schedules), keep, firings, async (schedule, kept, drawn) => {
           const fire = watch(schedule, scheduler, kept);
           for (const one of drawn) await fire(one);
         }),
@@ -126,23 +126,19 @@ onEveryEngine("cron schedules over simulated time", (f) => {
       ["Pacific/Kiritimati", 56],
     );
     await fc.assert(
-      fc.asyncProperty(
-        fc.constantFrom(...SCHEDULES),
-        zones,
-        async ({ expression, isDue }, [timeZone, offset]) => {
-          const { cron } = cronClient(f);
-          const options = { job: f.name(), schedule: expression, timeZone };
-          for (let i = 0; i < 9; i++) {
-            const offsetMs = offset * 15 * MINUTE_MS;
-            await sleepUntil(nextMinute(Date.now() + offsetMs, isDue) - offsetMs + 1000);
-            const outcomes = [await cron.run(options, () => {}), await cron.run(options, () => {})];
-            expect(outcomes.map((one) => [one.outcome, answerFor(one).status])).toEqual([
-              ["ran", 200],
-              ["skipped", 200],
-            ]);
-          }
-        },
-      ),
+      fc.property(fc.constantFrom(...SCHEDULES), zones, async ({ expression, isDue }, [timeZone, offset]) => {
+        const { cron } = cronClient(f);
+        const options = { job: f.name(), schedule: expression, timeZone };
+        for (let i = 0; i < 9; i++) {
+          const offsetMs = offset * 15 * MINUTE_MS;
+          await sleepUntil(nextMinute(Date.now() + offsetMs, isDue) - offsetMs + 1000);
+          const outcomes = [await cron.run(options, () => {}), await cron.run(options, () => {})];
+          expect(outcomes.map((one) => [one.outcome, answerFor(one).status])).toEqual([
+            ["ran", 200],
+            ["skipped", 200],
+          ]);
+        }
+      }),
       { numRuns: 25 },
     );
   });

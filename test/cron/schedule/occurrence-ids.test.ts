@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { identifyOccurrence } from "../../../packages/sdk/cron/job/identify-occurrence.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
@@ -52,8 +52,8 @@ const delivery = fc.record({
   namesItsTime: fc.boolean(),
 });
 
-it("each trigger gets a unique occurrence ID that two machines agree on, in any scheduler time zone", () => {
-  fc.assert(
+it("each trigger gets a unique occurrence ID that two machines agree on, in any scheduler time zone", async () => {
+  await fc.assert(
     fc.property(
       delivery,
       ({ second, minute, hour, zone: [timeZone, offsetMinutes], aroundHour, ...drawn }) => {

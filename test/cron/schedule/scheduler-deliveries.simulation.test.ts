@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import type { Cron, CronRunOptions, Outcome } from "../../../packages/sdk/cron/index.ts";
 import {
@@ -77,7 +77,7 @@ onEveryEngine("a scheduler's delivery", (f) => {
     "is acknowledged to %s as successful only if its occurrence has succeeded",
     async (_, platform) => {
       await fc.assert(
-        fc.asyncProperty(scene, async ({ deliveries, options }) => {
+        fc.property(scene, async ({ deliveries, options }) => {
           const job = f.name();
           const succeeded = new Set<string>();
           let runCount = 0;

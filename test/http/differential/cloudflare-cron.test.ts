@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { type CloudflareContext, cloudflareCron } from "../../../packages/sdk/cron/platforms/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
@@ -58,7 +58,7 @@ async function fire(list: readonly Attempt[], wrap: (handler: Scheduled) => Sche
 }
 
 it("cloudflareCron reports the same outcome to Cloudflare as its last attempt would if run unwrapped", async () => {
-  const property = fc.asyncProperty(fc.array(attempts, { minLength: 1, maxLength: 3 }), async (list) => {
+  const property = fc.property(fc.array(attempts, { minLength: 1, maxLength: 3 }), async (list) => {
     const alone = await Promise.all(list.map((attempt) => fire([attempt], (handler) => handler)));
     const options = { store: memoryStore(), attempts: list.length, backoff: { firstMs: 1 } };
     const wrapped = await fire(list, (handler) => cloudflareCron("job", handler, options));

@@ -1,5 +1,5 @@
 import type { RequestListener } from "node:http";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, expect, it, vi } from "vitest";
 import * as forExpress from "../../../packages/sdk/http/express/index.ts";
 import * as forFastify from "../../../packages/sdk/http/fastify/index.ts";
@@ -77,7 +77,7 @@ it.each(Object.entries(FORMS))(
     await using plain = await serveScenarios(await apps[0]);
     await using wrapped = await serveScenarios(await apps[1]);
 
-    const property = fc.asyncProperty(plans, async (plan) => {
+    const property = fc.property(plans, async (plan) => {
       const expected = await send(plain.url, new ScenarioState({ ...plan, leaves: "never" }));
       const scene = new ScenarioState(plan);
       const first = await sendFirst(wrapped.url, scene);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 /** Describes a handler, its middleware, and its client. Each framework implements the plan differently. */
 export interface Plan {

@@ -1,6 +1,6 @@
 import type { RequestListener } from "node:http";
 import express, { type RequestHandler } from "express";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { fastify, type RouteHandlerMethod } from "fastify";
 import { expect, it, vi } from "vitest";
 import * as forExpress from "../../../packages/sdk/http/express/index.ts";
@@ -69,7 +69,7 @@ it.each([
 ] as const)(
   "in %s, idempotent() leaves a timeout's response unchanged, and a retry doesn't repeat the work",
   async (form, create, wrap) => {
-    const property = fc.asyncProperty(timeouts, async (timeout) => {
+    const property = fc.property(timeouts, async (timeout) => {
       const { first } = await play(timeout, (slow) => create(timeout, slow, same));
       const { last, ...played } = await play(timeout, (slow) => create(timeout, slow, wrap as typeof same));
       expect(played).toEqual({ first, runs: 1 });

@@ -1,5 +1,5 @@
 import type { RequestHandler } from "express";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, expect, it, vi } from "vitest";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { withVercelCron } from "../../../packages/sdk/cron/platforms/index.ts";
@@ -49,7 +49,7 @@ it.each([
     const cron = createCron({ store: options.store });
 
     const jobs = plans.filter(({ around }) => around !== "another wrapper");
-    const property = fc.asyncProperty(jobs, async (plan) => {
+    const property = fc.property(jobs, async (plan) => {
       const expected = await send(plain.url, new ScenarioState({ ...plan, leaves: "never" }));
       const scene = new ScenarioState(plan);
       const first = await sendFirst(wrapped.url, scene, SCHEDULE);

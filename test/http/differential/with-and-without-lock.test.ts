@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { beforeAll, expect, it, vi } from "vitest";
 import { type Locks, lockedResponse } from "../../../packages/sdk/core/index.ts";
 import { lockRoute } from "../../../packages/sdk/http/hono/index.ts";
@@ -51,7 +51,7 @@ onRealEngine("an HTTP handler wrapped in a lock", (f) => {
       await using plain = await serveScenarios(fetchApp({}));
       await using wrapped = await serveScenarios(fetchApp(create(locks)));
 
-      const property = fc.asyncProperty(plans, async (plan) => {
+      const property = fc.property(plans, async (plan) => {
         const expected = await send(plain.url, new ScenarioState({ ...plan, leaves: "never" }));
         const scene = new ScenarioState(plan);
         const isHeld = async () => (await locks.inspect(`scene:${scene.id}`)).held;

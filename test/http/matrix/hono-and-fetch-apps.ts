@@ -1,6 +1,7 @@
 import { type Handler, Hono, type MiddlewareHandler } from "hono";
 import { every } from "hono/combine";
 import { HTTPException } from "hono/http-exception";
+import { mount } from "hono/mount";
 import { timeout } from "hono/timeout";
 import { idempotency, lockRoute } from "../../../packages/sdk/http/hono/index.ts";
 import { idempotent } from "../../../packages/sdk/http/index.ts";
@@ -42,7 +43,7 @@ const HONO_SHAPES: Record<string, HonoShape> = {
   "every() around all middleware": (outer, inner, handler) => honoApp([every(...outer, ...inner)], handler),
   "every() after the wrapper": (outer, inner, handler) => honoApp(outer, every(...inner, handler)),
   "route()": (outer, inner, handler) => honoApp(outer).route("/", honoApp(inner, handler)),
-  "mount()": (outer, inner, handler) => honoApp(outer).mount("/", honoApp(inner, handler).fetch),
+  "mount()": (outer, inner, handler) => honoApp(outer).all("/*", mount(honoApp(inner, handler).fetch)),
 };
 
 export const honoAdapter: Adapter = {

@@ -224,12 +224,11 @@ it("the pnpm dev setup script doesn't overwrite an existing .dev.vars", async ()
   expect(read("apps/worker/.dev.vars")).toBe("HOLDFAST_API_KEY=my-own\n");
 });
 
-it("tsc, node, and biome still run after a dependency is added to and removed from a package", async () => {
+it("tsc and biome still run after a dependency is added to and removed from a package", async () => {
   const inCli = ["--filter=@holdfast/cli"];
   await pnpm(...inCli, "add", "ms@2.1.3");
   await pnpm(...inCli, "remove", "ms");
   expect(await pnpm("exec", "tsc", "--version")).toContain("Version 7.");
-  expect(await pnpm("exec", "node", "--version")).toContain("v24.");
   expect(await pnpm("exec", "biome", "--version")).toContain("Version: 2.");
 });
 

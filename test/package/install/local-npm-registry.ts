@@ -56,7 +56,7 @@ async function registerUser(url: string, exited: Promise<unknown>): Promise<Resp
   void exited.then(() => {
     hasExited = true;
   });
-  for (const deadline = Date.now() + 120_000; ; ) {
+  for (const deadline = Date.now() + 120_000; ;) {
     const response = await fetch(`${url}-/user/org.couchdb.user:publisher`, {
       method: "PUT",
       headers: { "content-type": "application/json" },

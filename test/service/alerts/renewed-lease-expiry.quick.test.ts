@@ -24,7 +24,7 @@ async function hold(call: Call, name: string, ttlMs = TTL_MS, attemptId = `attem
     expiresAt: json.lease.expiresAt as number,
     release: () => call("POST", `/v1/locks/${name}/release`, { body }),
     async renewFor(ms: number) {
-      for (const until = Date.now() + ms; Date.now() < until; ) {
+      for (const until = Date.now() + ms; Date.now() < until;) {
         await sleep(RENEWAL_MS);
         const answer = await call("POST", `/v1/locks/${name}/extend`, { body: { ...body, ttlMs } });
         lease.expiresAt = answer.json.lease.expiresAt;

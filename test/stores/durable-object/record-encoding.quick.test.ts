@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it, vi } from "vitest";
 import type { Storage } from "../../../packages/sdk/stores/durable-object/cloudflare-types.ts";
 import { WorkingRecord } from "../../../packages/sdk/stores/durable-object/storage/working-record.ts";
@@ -16,7 +16,7 @@ function referenceReplacer(this: unknown, _key: string, value: unknown): unknown
   return resemblesTag ? { $: "Object", entries: Object.entries(value) } : value;
 }
 
-it("tagged JSON matches the reference encoding, before and after a round trip", () => {
+it("tagged JSON matches the reference encoding, before and after a round trip", async () => {
   const anyValue = fc.anything({
     key: fc.constantFrom("a", "1", "$", "entries", "__proto__", "toJSON"),
     values: [fc.constantFrom(1, "Map", null, undefined, Number.POSITIVE_INFINITY, new Date(0))],
@@ -27,7 +27,7 @@ it("tagged JSON matches the reference encoding, before and after a round trip", 
     expect(text).toBe(JSON.stringify(value, referenceReplacer));
     expect(JSON.stringify(decodeTaggedJson(text), referenceReplacer)).toBe(text);
   });
-  fc.assert(property, { numRuns: 500 });
+  await fc.assert(property, { numRuns: 500 });
 });
 
 it("a changed record is parsed once and serialized once, without a callback for each field", () => {

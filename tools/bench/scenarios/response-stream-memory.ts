@@ -56,7 +56,7 @@ async function measure(start: typeof onNode, backlog: UnreadBodyOptions): Promis
   const wait = (ms: number) => Promise.race([sleep(ms), failure]);
   while ((await progress()).bodies < BODY_COUNT) await wait(100);
   if (backlog.reader === "unread") await wait(UNCLAIMED_MS);
-  for (let last = -1, chunks = 0; chunks !== last; ) {
+  for (let last = -1, chunks = 0; chunks !== last;) {
     await wait(SETTLE_MS);
     [last, { chunks }] = [chunks, await progress()];
   }

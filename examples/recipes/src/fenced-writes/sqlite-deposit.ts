@@ -1,7 +1,7 @@
 import { DatabaseSync } from "node:sqlite";
 import { createLocks, LockLostError } from "holdfast";
 
-// Combines a lock, its fencing token, and a SQL transaction. `node:sqlite` needs Node 22.16 or later.
+// Combines a lock, its fencing token, and a SQL transaction.
 
 const locks = createLocks();
 const db = new DatabaseSync(":memory:");

@@ -1,4 +1,4 @@
-// A route that commits its transaction before it responds. It needs Node 22.16 and `@types/node` 22.16 or later.
+// A route that commits its transaction before it responds.
 
 import type { DatabaseSync } from "node:sqlite";
 import { idempotent, idempotentRun } from "holdfast/idempotency";

@@ -1,4 +1,3 @@
-import { abortAfter } from "../../background-work.ts";
 import {
   type Check,
   type CheckContext,
@@ -53,7 +52,7 @@ export const notificationsCheck: Check = {
         });
         const subscriberCount = unwrapReply(await evalScript(context, PUBLISH_SCRIPT, keys, [channel, text]));
         hasSubscriberCount &&= Number(subscriberCount) > 0;
-        const timeoutSignal = abortAfter(DELIVERY_TIMEOUT_MS);
+        const timeoutSignal = AbortSignal.timeout(DELIVERY_TIMEOUT_MS);
         deliveryDelaysMs.push(
           await Promise.race([
             deliveryDelay,

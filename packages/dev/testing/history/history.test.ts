@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { HistoryEvent } from "./event-types.ts";
 import { Intervals } from "./fault-intervals.ts";
@@ -18,8 +18,8 @@ import {
 const moment = fc.integer({ min: 0, max: 30 });
 const span = fc.tuple(moment, moment).map(([a, b]) => ({ at: Math.min(a, b), until: Math.max(a, b) }));
 
-it("Intervals queries return the same results as a linear search", () => {
-  fc.assert(
+it("Intervals queries return the same results as a linear search", async () => {
+  await fc.assert(
     fc.property(fc.array(span, { maxLength: 8 }), span, (all, { at: from, until: to }) => {
       const intervals = new Intervals(all);
       const moments = Array.from({ length: to - from + 1 }, (_, i) => from + i);

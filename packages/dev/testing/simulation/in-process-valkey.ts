@@ -157,7 +157,7 @@ export async function bootValkey(getWallTimeMs: () => number): Promise<Valkey> {
       const newRunId = String(++restartCount).padStart(RUN_ID_LENGTH, "0");
       // Overwrite the run ID in the server's memory. Copies also appear in buffers and on the stack, so try each match
       // until INFO reports the new ID.
-      for (let offset = runIdOffset ?? getWasmMemory().indexOf(oldRunId, 0, "latin1"); ; ) {
+      for (let offset = runIdOffset ?? getWasmMemory().indexOf(oldRunId, 0, "latin1"); ;) {
         if (offset < 0) throw new Error("the server's run id was not found in its memory");
         getWasmMemory().write(newRunId, offset, "latin1");
         runIdOffset = offset;

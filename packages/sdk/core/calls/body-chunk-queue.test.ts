@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { ChunkQueue, chunkBytes } from "./body-chunk-queue.ts";
 
@@ -20,8 +20,8 @@ function chunkOf(kind: string, length: number, fill: number): Uint8Array {
 
 const contentOf = (chunk: Uint8Array) => [typeof chunk, Buffer.from(chunk).toString("latin1")];
 
-it("ChunkQueue returns chunks unchanged and in order, and reports zero size when empty", () => {
-  fc.assert(
+it("ChunkQueue returns chunks unchanged and in order, and reports zero size when empty", async () => {
+  await fc.assert(
     fc.property(steps, (all) => {
       const [queue, expected] = [new ChunkQueue(), [] as Uint8Array[]];
       const take = (count: number) => {

@@ -117,7 +117,7 @@ async function hasDifferentLength(
   reader: ReadableStreamDefaultReader<Uint8Array>,
   expectedBytes: number,
 ): Promise<boolean> {
-  for (let remainingBytes = expectedBytes; remainingBytes >= 0; ) {
+  for (let remainingBytes = expectedBytes; remainingBytes >= 0;) {
     const { done, value } = await reader.read();
     if (done) return remainingBytes > 0;
     remainingBytes -= value.length;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { systemClock } from "../clock.ts";
 import { randomToken } from "../random-token.ts";
@@ -9,8 +9,8 @@ const name = fc
   .filter(({ length }) => length <= 512);
 
 describe("notification channel names", () => {
-  it("latchChannel reversibly encodes any latch name as letters, digits, hyphens, and underscores", () => {
-    fc.assert(
+  it("latchChannel reversibly encodes any latch name as letters, digits, hyphens, and underscores", async () => {
+    await fc.assert(
       fc.property(fc.oneof(name, fc.constantFrom("\ud800", "_", "_0041", "a:b", "latch:a")), (one) => {
         const channel = latchChannel(one);
         expect(channel).toMatch(/^latch:[\w-]+$/);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Clock, systemClock } from "../clock.ts";
 import {
@@ -33,8 +33,8 @@ test("with notifications, a thousand waiters behind a renewed lease send about 2
   }
 });
 
-test("with notifications, every waiter polls within one TTL plus half of claimMs after the lease expires", () => {
-  fc.assert(
+test("with notifications, every waiter polls within one TTL plus half of claimMs after the lease expires", async () => {
+  await fc.assert(
     fc.property(clocks, claims, claims, look, (clock, claimMs, ttlMs, state) => {
       const pauseMs = scheduleWithNotifications(clock, { claimMs, ttlMs }).next(state);
       expect(pauseMs).toBeLessThanOrEqual(state.freeInMs + ttlMs + claimMs / 2 + 2);
@@ -47,8 +47,8 @@ test("after a failed poll, a waiter polls again within 30 s, before the server d
   expect(scheduleWithNotifications(systemClock, DEFAULTS).next(state)).toBeLessThanOrEqual(30_000);
 });
 
-test("without notifications, waiters poll within half of claimMs plus jitter, and the first waiter by lease expiry", () => {
-  fc.assert(
+test("without notifications, waiters poll within half of claimMs plus jitter, and the first waiter by lease expiry", async () => {
+  await fc.assert(
     fc.property(clocks, claims, fc.boolean(), fc.array(look), (clock, claimMs, eager, looks) => {
       const pace = scheduleWithoutNotifications(clock, claimMs, eager);
       for (const seen of looks) {
@@ -61,9 +61,9 @@ test("without notifications, waiters poll within half of claimMs plus jitter, an
   );
 });
 
-test("without notifications, a waiter's polling backs off and resets when its queue position changes", () => {
+test("without notifications, a waiter's polling backs off and resets when its queue position changes", async () => {
   const place = fc.integer({ min: 1, max: 51 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       clocks,
       claims,
@@ -86,9 +86,9 @@ test("without notifications, a waiter's polling backs off and resets when its qu
   );
 });
 
-test("after subscribing, a waiter polls within claimMs, and sooner if it's closer to the front", () => {
+test("after subscribing, a waiter polls within claimMs, and sooner if it's closer to the front", async () => {
   const deaf = fc.double({ min: 0, max: 1e6, noNaN: true });
-  fc.assert(
+  await fc.assert(
     fc.property(claims, whole, deaf, (claimMs, position, deafMs) => {
       const pauseMs = catchUpPollDelayMs(claimMs, position, deafMs);
       expect(pauseMs).toBeGreaterThanOrEqual(0);

@@ -5,8 +5,7 @@ type MaybeJobName = string | null | undefined;
 
 /** A route's job name, or a function that derives it from the route's arguments. */
 export type JobName<Args extends unknown[]> =
-  | string
-  | ((...args: Args) => MaybeJobName | Promise<MaybeJobName>);
+  string | ((...args: Args) => MaybeJobName | Promise<MaybeJobName>);
 
 /** Names like `cron:null` count as missing, because they would merge unrelated requests into one job. */
 export async function findJobName<Args extends unknown[]>(

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { TASK_LIMITS } from "../limits-and-validation.ts";
 import { formatError } from "./format-error.ts";
@@ -215,19 +215,19 @@ describe("formatError redaction of random secret keys", () => {
     );
   const RUNS = { numRuns: 2000 };
 
-  it("redacts the whole key if the message contains it in a known credential format", () => {
+  it("redacts the whole key if the message contains it in a known credential format", async () => {
     const property = fc.property(keys, fc.constantFrom(...FORMS), (key, [before, secret, after]) => {
       expect(formatError(before + secret.replaceAll("SECRET", key) + after)).toBe(`${before}***${after}`);
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 
-  it("redacts the key in a cause, regardless of the surrounding text", () => {
+  it("redacts the key in a cause, regardless of the surrounding text", async () => {
     const around = fc.oneof(fc.constant(" "), fc.string());
     const property = fc.property(keys, around, around, (key, before, after) => {
       const text = formatError(because("failed", new Error(before + key + after)));
       for (let i = 0; i + 6 <= key.length; i++) expect(text).not.toContain(key.slice(i, i + 6));
     });
-    fc.assert(property, RUNS);
+    await fc.assert(property, RUNS);
   });
 });

@@ -16,8 +16,7 @@ export const VERSION_HEADER = "holdfast-protocol";
 export const STUB_REQUEST_URL = "https://holdfast.invalid/";
 
 export type Answer =
-  | { readonly reply: unknown }
-  | { readonly error: { readonly code: ErrorCode; readonly message: string } };
+  { readonly reply: unknown } | { readonly error: { readonly code: ErrorCode; readonly message: string } };
 
 export function versionHeaders(): Record<string, string> {
   return { [VERSION_HEADER]: String(PROTOCOL_VERSION) };

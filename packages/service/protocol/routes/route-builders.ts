@@ -23,14 +23,9 @@ export function defineRoute<
     ...(LOCK_PATH_PATTERN.test(path) ? (["kind-mismatch"] as const) : []),
   ];
   const responses: Config["responses"] = { ...config.responses, ...errorResponses(problemCodes) };
-  return createRoute({
-    ...(routeFields as unknown as Config),
-    responses,
-    method,
-    path,
-    operationId,
-    summary,
-  });
+  const route = { ...(routeFields as unknown as Config), responses, method, path, operationId, summary };
+  // TypeScript can't tell that a generic `Config` has no unknown keys.
+  return createRoute<Path, typeof route>(route as never);
 }
 
 /** A name belongs to one kind of lock, so each kind needs its own example. */

@@ -6,6 +6,7 @@ import { inBackground } from "../background-tasks.ts";
 import { awaitReply, readStoredObject } from "../instance/database-replies.ts";
 import type { ServiceContext } from "../instance/handler-types.ts";
 import type { Service } from "../instance/service-state.ts";
+import { getMatchedRouterEntries } from "../matched-route-entries.ts";
 import { Problem } from "../problem-response.ts";
 import { randomToken } from "../tokens-and-hashes.ts";
 import { parseOrThrow } from "../validate-input.ts";
@@ -72,7 +73,7 @@ export function oncePerRequest<Input extends { readonly body: object | undefined
     const requestId = idempotencyKey(c);
     if (requestId === undefined) return handler(c, input);
     const { service } = c.var;
-    const route = c.get("route") ?? c.req.routePath;
+    const route = c.get("route") ?? getMatchedRouterEntries(c)[c.req.routeIndex]?.[1].path;
     const key = await requestRecordKey(c, requestId, c.req.method, route, { ...input, body });
     const pendingResponse = claimOrAwaitResponse(service, key).then((stored) =>
       stored ? replay(c, stored) : runAndStore(service, key, async () => handler(c, input)),

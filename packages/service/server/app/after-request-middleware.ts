@@ -9,7 +9,7 @@ import { processHistoryIfDue } from "../history/process-events.ts";
 import { formatUnexpectedError, toProblem } from "../instance/error-to-problem-details.ts";
 import type { ServiceContext, ServiceEnv } from "../instance/handler-types.ts";
 import { tenantContext } from "../instance/tenant-context.ts";
-import { getMatchedRouterEntries } from "./matched-route-entries.ts";
+import { getMatchedRouterEntries } from "../matched-route-entries.ts";
 
 const MAX_NAME_LENGTH = 512;
 

@@ -59,7 +59,7 @@ export async function* readPagesBackward(
   since: number,
   pageSize: number = PAGE_SIZE,
 ): AsyncGenerator<EventPage> {
-  for (let rangeEnd = "+"; ; ) {
+  for (let rangeEnd = "+"; ;) {
     const entries = await readEntries(redis.xrevrange(key, rangeEnd, String(since), pageSize));
     const oldestId = entries.at(-1)?.[0] ?? "0-0";
     const isLastPage = entries.length < pageSize;

@@ -59,7 +59,7 @@ const page = {
       "pagehide",
       () => {
         JSON.stringify = (value) => {
-          for (const until = performance.now() + 5; performance.now() < until; );
+          for (const until = performance.now() + 5; performance.now() < until;);
           return stringify(value);
         };
       },

@@ -26,7 +26,7 @@ const calls = {
         if (type !== "contended") return;
         resolve();
         setTimeout(() => {
-          for (const end = Date.now() + 30_000; Date.now() < end; );
+          for (const end = Date.now() + 30_000; Date.now() < end;);
         });
       };
       connect({ onEvent, ...(releasePort && { releasePort }) })

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { parseBatch } from "../../../../packages/sdk/core/commands/transaction-batch.ts";
 import { WRITE_SYNTAX } from "../../../../packages/sdk/core/commands/validate-redis-writes.ts";
@@ -176,7 +176,11 @@ onRealEngine("validation of transaction write commands", (fixture) => {
     const wronglySent: string[] = [];
     const counts = { accepted: 0, refused: 0 };
     for (const example of examples) {
-      const writes = [example, ...replaced(example), ...fc.sample(changed(example), 300)];
+      const writes = [
+        example,
+        ...replaced(example),
+        ...(await fc.sample(changed(example), { numRuns: 300 })),
+      ];
       const errors = await tryWrites(writes);
       expect([example, refusalOf(example), errors[0] !== ""]).toEqual([example, "", lacks(example)]);
       for (const [i, words] of writes.entries()) {

@@ -291,7 +291,7 @@ onEveryEngine("withQStash", (f) => {
 
   describe("in Hono", () => {
     const handler = vi.fn(async (c: Context & { run: { occurrence: string } }) =>
-      c.text(`${c.run.occurrence} ${(await c.req.json()).to}`),
+      c.text(`${c.run.occurrence} ${(await c.req.json<{ to: string }>()).to}`),
     );
     const route = withQStash<Context>("report", handler, QUEUE);
     beforeEach(() => void handler.mockClear());

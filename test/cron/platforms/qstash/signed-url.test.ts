@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { type QStashOptions, withQStash } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
@@ -152,7 +152,7 @@ it("withQStash runs with the right job name and message ID for any URL that arri
   const url = fc
     .tuple(fc.array(part, { maxLength: 4 }), fc.array(fc.tuple(part, part), { maxLength: 4 }))
     .map(([path, query]) => `/${path.join("/")}?${query.map((pair) => pair.join("=")).join("&")}`);
-  return fc.assert(fc.asyncProperty(url, async (same) => void expect(await send(same, same)).toEqual(RAN)));
+  return fc.assert(fc.property(url, async (same) => void expect(await send(same, same)).toEqual(RAN)));
 });
 
 it.each<[string, (job: string) => string, (job: string) => string]>([
@@ -161,7 +161,7 @@ it.each<[string, (job: string) => string, (job: string) => string]>([
   ["a route with a basePath", (job) => `/base/jobs/${job}/`, (job) => `/jobs/${job}?job=${job}`],
 ])("withQStash runs each message once, and only for the job it was signed for, on %s", (_, signed, seen) =>
   fc.assert(
-    fc.asyncProperty(fc.uniqueArray(word, { minLength: 2, maxLength: 2 }), async (jobs) => {
+    fc.property(fc.uniqueArray(word, { minLength: 2, maxLength: 2 }), async (jobs) => {
       const ran: string[] = [];
       const route = withQStash(
         (request) => new URL(request.url).searchParams.get("job"),

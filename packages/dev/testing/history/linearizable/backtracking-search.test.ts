@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { OperationRecord } from "../operation-record.ts";
 import { searchForLinearization } from "./backtracking-search.ts";
@@ -37,9 +37,9 @@ describe("the linearizability search", () => {
     ["for a mutex", 1, 1, 6],
     ["for a semaphore with two permits", 2, 1, 6],
     ["for a weighted semaphore with three permits", 3, 3, 5],
-  ])("gives the same verdict as brute force %s", (_, capacity, weights, most) => {
+  ])("gives the same verdict as brute force %s", async (_, capacity, weights, most) => {
     const answers = { linearizable: 0, "not linearizable": 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(items(most, weights), (some) => {
         const answer = explainable(some, capacity) ? "linearizable" : "not linearizable";
         answers[answer]++;
@@ -54,8 +54,8 @@ describe("the linearizability search", () => {
 });
 
 describe("a failed linearizability search", () => {
-  it("points to the end of the shortest history prefix that isn't linearizable", () => {
-    fc.assert(
+  it("points to the end of the shortest history prefix that isn't linearizable", async () => {
+    await fc.assert(
       fc.property(items(6, 2), (some) => {
         const found = searchForLinearization(some, { capacity: 2, budget: new StepBudget(1_000_000) });
         fc.pre(typeof found !== "string");

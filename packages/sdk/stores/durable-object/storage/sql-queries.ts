@@ -155,7 +155,7 @@ export function deleteRecord(storage: Storage, address: number, keptRowCount = 0
 /** Never splits a surrogate pair, since SQLite stores UTF-8. */
 function splitIntoRowTexts(text: string): string[] {
   const rowTexts: string[] = [];
-  for (let start = 0; start < text.length; ) {
+  for (let start = 0; start < text.length;) {
     const splitsSurrogatePair = (text.codePointAt(start + MAX_ROW_TEXT_LENGTH - 1) ?? 0) > 0xffff;
     const end = start + MAX_ROW_TEXT_LENGTH - Number(splitsSurrogatePair);
     rowTexts.push(text.slice(start, end));

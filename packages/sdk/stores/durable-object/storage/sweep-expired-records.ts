@@ -26,7 +26,7 @@ export async function ensureSweepScheduled(storage: Storage, now: number): Promi
 
 export async function sweepExpiredRecords(storage: Storage, now: number): Promise<void> {
   let earliestExpiry = Number.POSITIVE_INFINITY;
-  for (let nextAddress = 0, hasMoreRecords = true; hasMoreRecords; ) {
+  for (let nextAddress = 0, hasMoreRecords = true; hasMoreRecords;) {
     const recordExpiries = listExpiries(storage, nextAddress, BATCH_SIZE);
     for (const { address, keptUntil } of recordExpiries) {
       if (keptUntil !== null && keptUntil < now) deleteRecord(storage, address);

@@ -3,14 +3,7 @@ import { type ExpiringValue, MapTable, type Table } from "./expiring-table.ts";
 import { type Channels, createChannels } from "./pub-sub-channels.ts";
 
 export type TableName =
-  | "names"
-  | "tasks"
-  | "jobs"
-  | "histories"
-  | "values"
-  | "fences"
-  | "receipts"
-  | "firsts";
+  "names" | "tasks" | "jobs" | "histories" | "values" | "fences" | "receipts" | "firsts";
 
 /**
  * The storage that commands use: in-memory maps or Durable Object storage. The Durable Object stores table values

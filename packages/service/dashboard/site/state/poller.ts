@@ -39,7 +39,7 @@ export class Poller<T> {
     { pollIntervalMs, minIntervalMs }: PollOptions,
   ): Promise<void> {
     const { signal: stopSignal } = this.#stopController;
-    for (let failureCount = 0; ; ) {
+    for (let failureCount = 0; ;) {
       const startedAt = Date.now();
       this.#isRefreshRequested = false;
       let delayMs = pollIntervalMs;
