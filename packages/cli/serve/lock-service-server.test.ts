@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { createServer } from "node:http";
+import { createServer, request } from "node:http";
 import type { AddressInfo } from "node:net";
 import { createLocks, restStore } from "@holdfast/sdk";
 import { afterAll, beforeAll, expect, it, vi } from "vitest";
@@ -36,32 +36,24 @@ const beside = () => {
   return createLocks({ store: restStore({ url, token }) });
 };
 
-/** A request body that stays open until `finish()`. */
-function slowBody(): { readonly body: RequestInit; finish(): void } {
-  const { readable, writable } = new TransformStream<Uint8Array, Uint8Array>();
-  const writer = writable.getWriter();
-  void writer.write(new TextEncoder().encode(`{"waitMs":0`)).catch(() => {});
-  return {
-    body: {
-      method: "POST",
-      body: readable,
-      duplex: "half",
-      headers: { authorization: `Bearer ${KEY}` },
-    } as RequestInit,
-    finish: () => void writer.write(new TextEncoder().encode("}")).then(() => writer.close()),
-  };
+/** Resolves once the server has an acquire whose body stays open until `finish()`. */
+async function startSlowAcquire(url: string): Promise<{ status: Promise<number>; finish(): void }> {
+  const headers = { authorization: `Bearer ${KEY}`, expect: "100-continue" };
+  const acquire = request(url, { method: "POST", headers, agent: false });
+  await once(acquire, "continue");
+  acquire.write(`{"waitMs":0`);
+  const status = once(acquire, "response").then(([response]) => response.resume().statusCode);
+  status.catch(() => {});
+  return { status, finish: () => void acquire.end("}") };
 }
 
 it("stop() lets in-flight requests finish and refuses new connections", async () => {
   const server = await serve();
-  const { body, finish } = slowBody();
-  const answer = fetch(`${server.url}/v1/locks/served/acquire`, body);
-  // Connections are accepted in order, so this ensures the server has the earlier request.
-  await fetch(`${server.url}/livez`);
+  const { status, finish } = await startSlowAcquire(`${server.url}/v1/locks/served/acquire`);
   const stopped = server.stop();
   await expect(fetch(`${server.url}/livez`)).rejects.toThrow();
   finish();
-  expect((await answer).status).toBe(200);
+  expect(await status).toBe(200);
   await stopped;
 });
 
@@ -80,11 +72,9 @@ it("stop() responds to requests waiting for a lock with 503 and removes them fro
 
 it("stop() closes unfinished requests after the grace period", async () => {
   const server = await serve({ graceMs: 20 });
-  const answer = fetch(`${server.url}/v1/locks/endless/acquire`, slowBody().body);
-  answer.catch(() => {});
-  await fetch(`${server.url}/livez`);
+  const { status } = await startSlowAcquire(`${server.url}/v1/locks/endless/acquire`);
   await server.stop();
-  await expect(answer).rejects.toThrow();
+  await expect(status).rejects.toThrow();
 });
 
 it("the server accepts requests that have no body or no Content-Length", async () => {

@@ -34,8 +34,11 @@ describe("lease.signal when the lease expires while the event loop is blocked", 
   it("works with AbortSignal.any() and fetch()", async () => {
     const { signal } = afterComputation();
     expect(signal).toBeInstanceOf(AbortSignal);
-    expect(AbortSignal.any([signal]).aborted).toBe(true);
+    // `AbortSignal.any` reads a signal's internal state, so it learns of the loss from the next access or timer.
+    const derived = AbortSignal.any([signal]);
     await expect(fetch("data:,", { signal })).rejects.toBeInstanceOf(LockLostError);
+    expect(derived.aborted).toBe(true);
+    expect(AbortSignal.any([afterComputation().lease.signal]).aborted).toBe(true);
   });
 });
 
