@@ -48,3 +48,14 @@ test("a loss is listed once if another attempt acquires the lock, or the attempt
   await app.record([{ ...lease, type: "lost" }]);
   expect(await listLosses(app)).toEqual(["broken"]);
 });
+
+test("a loss is listed once if a repeated release reports it together with a wake-up's grant", async () => {
+  const app = createTestLockApp(service.options());
+  await app.record([{ ...lease, type: "broken" }]);
+  for (let i = 0; i < 3; i++)
+    await app.record([
+      { ...lease, type: "acquired", waitedMs: 1 },
+      { ...lease, type: "lost" },
+    ]);
+  expect(await listLosses(app)).toEqual(["broken"]);
+});

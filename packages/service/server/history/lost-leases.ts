@@ -12,11 +12,18 @@ const MAX_SEPARATE_LOSSES = 4;
 export interface PendingEvent {
   readonly event: NewEvent;
   readonly lossEntry: NewEvent | undefined;
+  /** Whether the attempt's next loss is a new one. */
+  readonly startsLease: boolean;
 }
 
 /** Whether this is the first report of a lease that ended before it was released. */
 export function isNewLoss({ type, alreadyReported }: NewEvent): boolean {
   return (type === "expired" || type === "lost" || type === "broken") && !alreadyReported;
+}
+
+/** A grant that's delivered by a wake-up may have only a `queued` event. */
+export function isStart({ type }: NewEvent): boolean {
+  return type === "acquired" || type === "queued";
 }
 
 // A marker means that the loss of an attempt's latest lease was reported. It doesn't use fencing tokens, because reports
@@ -25,12 +32,14 @@ const markerKey = (keys: TenantContext["keys"], { holder, name }: NewEvent) =>
   `${keys.losses}:${holder}:${name}`;
 const markerValue = ({ type }: NewEvent) => (type === "broken" ? "broken" : "1");
 
-/** Call this when attempts acquire or wait for locks. An attempt ID can be reused, and its next loss is a new one. */
+/** An attempt ID can be reused. Markers are in different cluster slots, so each needs its own command. */
 export async function clearLossMarkers(
   { db, keys }: TenantContext,
-  events: readonly NewEvent[],
+  events: readonly PendingEvent[],
 ): Promise<void> {
-  if (events.length > 0) await db.redis.del(...events.map((event) => markerKey(keys, event)));
+  const pipeline = db.redis.pipeline();
+  for (const { event, startsLease } of events) if (startsLease) pipeline.del(markerKey(keys, event));
+  if (pipeline.length() > 0) await pipeline.exec();
 }
 
 /**
@@ -61,8 +70,13 @@ export async function deduplicateLosses(
 /**
  * The list of recent losses is short and shared by all locks, so a force release or a mass expiration gets one entry.
  * This must run before the events are split into batches.
+ *
+ * @param reportedEvents - The request's events, including duplicate losses.
  */
-export function withLossEntries(events: readonly NewEvent[]): PendingEvent[] {
+export function withLossEntries(
+  events: readonly NewEvent[],
+  reportedEvents: readonly NewEvent[],
+): PendingEvent[] {
   const groups = new Map<string, NewEvent[]>();
   for (const event of events.filter(isNewLoss)) {
     const key = `${event.type}:${event.name}`;
@@ -78,5 +92,11 @@ export function withLossEntries(events: readonly NewEvent[]): PendingEvent[] {
       entries.set(first, { type, name, at, actor, actorLabel, reason, leaseCount: group.length });
     } else for (const event of group) entries.set(event, event);
   }
-  return events.map((event) => ({ event, lossEntry: entries.get(event) }));
+  // A release can report a wake-up's grant together with that lease's loss.
+  const lostHolders = new Set(reportedEvents.filter(isNewLoss).map(({ holder }) => holder));
+  return events.map((event) => ({
+    event,
+    lossEntry: entries.get(event),
+    startsLease: isStart(event) && !lostHolders.has(event.holder),
+  }));
 }

@@ -5,7 +5,13 @@ import { mapPerService } from "../instance/service-state.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
 import { recordUsage } from "../inventory/lock-index.ts";
 import { appendEvents } from "./append-to-redis-stream.ts";
-import { clearLossMarkers, deduplicateLosses, type PendingEvent, withLossEntries } from "./lost-leases.ts";
+import {
+  clearLossMarkers,
+  deduplicateLosses,
+  isStart,
+  type PendingEvent,
+  withLossEntries,
+} from "./lost-leases.ts";
 
 /** The database assigns an event's ID. */
 export type NewEvent = Omit<LockEventBody, "id">;
@@ -20,22 +26,18 @@ export async function writeEvents(
   for (const event of events)
     notify(context.onEvent, { type: "lock", at: event.at, tenant: context.tenant, event });
   if (events.length === 0 || !context.service.options.hasHistory) return;
-  await (together ? writeBatched : writeImmediately)(context, withLossEntries(events));
+  await (together ? writeBatched : writeImmediately)(context, withLossEntries(events, reportedEvents));
 }
 
 async function writeImmediately(context: TenantContext, events: readonly PendingEvent[]): Promise<void> {
   const { tenant, onEvent } = context;
   const at = Date.now();
   try {
-    // A grant that's delivered by a wake-up may have only a `queued` event.
-    const starts = events
-      .map(({ event }) => event)
-      .filter(({ type }) => type === "acquired" || type === "queued");
-    const namesInUse = starts.map(({ name }) => name);
+    const namesInUse = events.flatMap(({ event }) => (isStart(event) ? event.name : []));
     await Promise.all([
       appendEvents(context, events),
       recordUsage(context, namesInUse),
-      clearLossMarkers(context, starts),
+      clearLossMarkers(context, events),
     ]);
   } catch (error) {
     const reason = databaseProblem(error).logMessage;
