@@ -18,6 +18,10 @@ export function proxyHint(): string {
 export function useProxy(env: Readonly<NodeJS.ProcessEnv>, bypassLoopback = false): void {
   const proxyVariable = PROXY_VARIABLES.find((variable) => env[variable]);
   if (proxyVariable === undefined) return;
+  if (!http.setGlobalProxyFromEnv) {
+    currentProxyHint = ` ${proxyVariable} is ignored on Node ${process.versions.node}. Holdfast needs Node 26 or later.`;
+    return;
+  }
   const [httpsProxy, httpProxy] = [env.https_proxy || env.HTTPS_PROXY, env.http_proxy || env.HTTP_PROXY].map(
     (url) => url && (url.includes("://") ? url : `http://${url}`),
   );

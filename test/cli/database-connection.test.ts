@@ -1,6 +1,6 @@
 import { once } from "node:events";
-import { createServer } from "node:http";
-import { type AddressInfo, connect } from "node:net";
+import { createServer, request } from "node:http";
+import type { AddressInfo } from "node:net";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import {
@@ -118,12 +118,14 @@ onRealEngine("CLI connection settings", (fixture) => {
 
   describe("behind a proxy", () => {
     /** Forwards everything to the gateway, whose hostname only this proxy can resolve. */
-    const proxy = createServer().on("connect", (_request, client) => {
-      const server = connect(fixture.gateway.port, "127.0.0.1", () =>
-        client.write("HTTP/1.1 200 OK\r\n\r\n"),
+    const proxy = createServer((incoming, outgoing) => {
+      const { method, headers, url = "" } = incoming;
+      const forwarded = request(
+        fixture.gateway.url + new URL(url).pathname,
+        { method, headers },
+        (response) => response.pipe(outgoing.writeHead(response.statusCode ?? 502, response.headers)),
       );
-      client.on("error", () => server.destroy()).pipe(server);
-      server.on("error", () => client.destroy()).pipe(client);
+      incoming.pipe(forwarded).on("error", () => outgoing.destroy());
     });
     beforeAll(() => once(proxy.listen(0, "127.0.0.1"), "listening"));
     afterAll(() => void proxy.close());
@@ -135,12 +137,21 @@ onRealEngine("CLI connection settings", (fixture) => {
       expect(await run(env)).toMatchObject({ code: 0, out: "ran\n", err: "" });
     });
 
-    it("exits with code 69 and explains the cause if the proxy is unreachable", async () => {
+    it.each([
+      ["the proxy is unreachable", {}, "Requests go through the proxy set in HTTP_PROXY"],
+      [
+        "the Node version has no proxy support",
+        {
+          NODE_OPTIONS: `--import=data:text/javascript,${encodeURIComponent('import http from "node:http"; delete http.setGlobalProxyFromEnv;')}`,
+        },
+        "Holdfast needs Node 26 or later",
+      ],
+    ])("exits with code 69 and explains the cause if %s", async (_what, env, text) => {
       const unused = `http://127.0.0.1:${await freePort()}`;
-      expect(await run({ ...inside, HTTP_PROXY: unused })).toMatchObject({
+      expect(await run({ ...inside, HTTP_PROXY: unused, ...env })).toMatchObject({
         code: 69,
         out: "",
-        err: expect.stringContaining("Requests go through the proxy set in HTTP_PROXY"),
+        err: expect.stringContaining(text),
       });
     });
   });

@@ -1,6 +1,6 @@
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { parseSync } from "rolldown/utils";
+import { parseSync, Visitor } from "rolldown/utils";
 import { expect, it } from "vitest";
 import { distPathOf, ENTRIES } from "../../scripts/package/entries.ts";
 
@@ -16,8 +16,10 @@ it("the type declarations don't use generic Uint8Array, which requires TypeScrip
 function librariesOf(file: string, seen = new Set<string>()): string[] {
   if (seen.has(file)) return [];
   seen.add(file);
-  const { module } = parseSync(file, readFileSync(file, "utf8"), { lang: "dts" });
-  return module.staticImports.flatMap(({ moduleRequest: { value } }) =>
+  const { module, program } = parseSync(file, readFileSync(file, "utf8"), { lang: "dts" });
+  const imports = module.staticImports.map(({ moduleRequest }) => moduleRequest.value);
+  new Visitor({ TSImportType: ({ source }) => void imports.push(source.value) }).visit(program);
+  return imports.flatMap((value) =>
     value.startsWith(".")
       ? librariesOf(join(file, "..", value.replace(/\.js$/, ".d.ts")), seen)
       : [value.split("/", value.startsWith("@") ? 2 : 1).join("/")],

@@ -51,12 +51,12 @@ async function createWorkspace() {
 
   for (const file of [".ci/run", "pnpm-workspace.yaml", "test/support/groups.mjs", ...SCRIPTS])
     cpSync(file, path(file));
-  const { name, version, type, packageManager } = manifest;
+  const { name, version, type, packageManager, engines } = manifest;
   const { prepare, setup } = manifest.scripts;
   const scripts = { prepare, setup, build: "true", check: "true" };
   await project.write({
     ".npmrc": `@local:registry=${server.url}/\n`,
-    "package.json": { name, version, type, packageManager, scripts, files: [] },
+    "package.json": { name, version, type, packageManager, engines, scripts, files: [] },
     "scripts/package.json": { type, dependencies: { tsx: `npm:${LIBRARY.name}@1.0.0` } },
     "scripts/lua.ts": "",
     "scripts/package/build.ts": "",

@@ -214,10 +214,10 @@ describe("idempotent() in Express", () => {
     ]);
   });
 
-  it("returns 413 and leaves the key unused if the parsed body is nested too deeply to compare", async () => {
+  it("compares a very deeply nested body", async () => {
     const { send } = await start((_request, response) => void response.send("paid"));
     const headers = headersForAnn();
     const sendNested = (depth: number) => send({ headers, body: "[".repeat(depth) + "]".repeat(depth) });
-    expect([await sendNested(50_000), await sendNested(500)]).toEqual(["413 body-too-large", "200 paid"]);
+    expect([await sendNested(50_000), await sendNested(49_999)]).toEqual(["200 paid", "422 key-reused"]);
   });
 });

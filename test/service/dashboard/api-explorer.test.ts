@@ -1,6 +1,6 @@
 import type { BrowserContext, Locator, Page } from "playwright-core";
-import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
-import { startGateway } from "../../../packages/dev/gateway/index.ts";
+import { afterAll, beforeAll, beforeEach, describe, expect, it, onTestFinished } from "vitest";
+import { type Gateway, startGateway } from "../../../packages/dev/gateway/index.ts";
 import { routes } from "../../../packages/service/protocol/index.ts";
 import { chromiumPath } from "../../../scripts/system-packages.ts";
 import { startChromium } from "../../support/chromium.ts";
@@ -14,17 +14,20 @@ const WAIT_OPTIONS = { timeout: 10_000 };
 
 describe.skipIf(chromiumPath() === null && !process.env.CI)("the API explorer", () => {
   const stack = new AsyncDisposableStack();
+  let gateway: Gateway;
   let url: string;
   let context: BrowserContext;
 
   beforeAll(async () => {
-    const gateway = stack.adopt(await startGateway({ port: 0, tokens: "store-token" }), (it) => it.close());
+    gateway = stack.adopt(await startGateway({ port: 0, tokens: "store-token" }), (it) => it.close());
     const env = { UPSTASH_REDIS_REST_URL: gateway.url, UPSTASH_REDIS_REST_TOKEN: "store-token" };
     ({ url } = stack.adopt(await startWorker({ ...env, HOLDFAST_API_KEY: KEY }), (it) => it.stop()));
     context = await stack.adopt(await startChromium(), (it) => it.close()).newContext();
     context.setDefaultTimeout(WAIT_OPTIONS.timeout);
   });
   afterAll(() => stack.disposeAsync());
+  // A test's second try must not find the locks of its first.
+  beforeEach(() => gateway.command("FLUSHALL"));
 
   async function call(path: string, body?: object) {
     const headers = { authorization: `Bearer ${KEY}`, "content-type": "application/json" };

@@ -29,7 +29,7 @@ export function bodyToText(parsedBody: unknown, isForm: boolean): Descriptions<s
     const collections = findCollections(parsedBody);
     return { whole: collections.length > 0 ? toJson([partial, collections]) : partial, partial };
   } catch (error) {
-    // `JSON.parse` accepts any depth, but `JSON.stringify` overflows the stack.
+    // `JSON.parse` accepts any depth, but `JSON.stringify` can overflow the stack.
     if (error instanceof RangeError)
       throw new Problem(
         "body-too-large",
