@@ -5,7 +5,8 @@ import { startSingleAddressCluster } from "../support/single-address-cluster.ts"
 
 it("the history records several grants together without an error on a cluster", async () => {
   await using redis = await startSingleAddressCluster();
-  await using gateway = await startGateway({ port: 0, redisUrl: redis.url });
+  await using stack = new AsyncDisposableStack();
+  const gateway = stack.adopt(await startGateway({ port: 0, redisUrl: redis.url }), (it) => it.close());
   const eventTypes: string[] = [];
   const app = createTestLockApp({
     redis: { url: gateway.url, token: "local-token" },
