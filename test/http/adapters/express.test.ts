@@ -214,6 +214,18 @@ describe("idempotent() in Express", () => {
     ]);
   });
 
+  it("returns 413 and leaves the key unused if the parsed body is nested too deeply to compare", async () => {
+    // A BigInt needs a replacer, which makes `JSON.stringify` recursive.
+    const addBigInt: RequestHandler = (request, _response, next) => {
+      request.body = [1n, request.body];
+      next();
+    };
+    const { send } = await start((_request, response) => void response.send("paid"), {}, addBigInt);
+    const headers = headersForAnn();
+    const sendNested = (depth: number) => send({ headers, body: "[".repeat(depth) + "]".repeat(depth) });
+    expect([await sendNested(50_000), await sendNested(500)]).toEqual(["413 body-too-large", "200 paid"]);
+  });
+
   it("compares a very deeply nested body", async () => {
     const { send } = await start((_request, response) => void response.send("paid"));
     const headers = headersForAnn();
