@@ -104,7 +104,7 @@ export function run(program, ...args) {
 }
 
 /** @param {string} message */
-export function fail(message) {
+function fail(message) {
   console.error(message);
   exit(1);
 }

@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { expect, it } from "vitest";
 import { bundleApp } from "../support/bundle-app.ts";
 
-// Node has garbage-collected an `AbortSignal.timeout` that only `AbortSignal.any` references, so that it never fired.
+// Older Node versions garbage-collect an `AbortSignal.timeout` that only `AbortSignal.any` references, so it never fires.
 
 const pathOf = (file: string) => fileURLToPath(new URL(file, import.meta.url));
 

@@ -11,7 +11,7 @@ import { descendants, isListening, type ProcessInfo, runningProcesses } from "..
 export const ROOT: string = fileURLToPath(new URL("../..", import.meta.url));
 const EXIT_WAIT_OPTIONS = { timeout: 15_000, interval: 50 };
 
-/** An environment that uses the given Node instead of the workspace's. */
+/** An environment that uses the given Node instead of the one on PATH. */
 export const envWithNode = (node: string): NodeJS.ProcessEnv => ({
   ...process.env,
   PATH: `${dirname(node)}:${process.env.PATH}`,

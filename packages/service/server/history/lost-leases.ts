@@ -1,3 +1,4 @@
+import { groupBy } from "@holdfast/sdk/internal";
 import type { LockEventBody } from "../../protocol/index.ts";
 import type { TenantContext } from "../instance/tenant-context.ts";
 
@@ -77,17 +78,11 @@ export function withLossEntries(
   events: readonly NewEvent[],
   reportedEvents: readonly NewEvent[],
 ): PendingEvent[] {
-  const groups = new Map<string, NewEvent[]>();
-  for (const event of events.filter(isNewLoss)) {
-    const key = `${event.type}:${event.name}`;
-    const group = groups.get(key) ?? [];
-    group.push(event);
-    groups.set(key, group);
-  }
+  const groups = groupBy(events.filter(isNewLoss), ({ type, name }) => `${type}:${name}`);
   const entries = new Map<NewEvent, NewEvent>();
   for (const group of groups.values()) {
     const [first] = group;
-    if (first && group.length > (first.type === "broken" ? 1 : MAX_SEPARATE_LOSSES)) {
+    if (group.length > (first.type === "broken" ? 1 : MAX_SEPARATE_LOSSES)) {
       const { type, name, at, actor, actorLabel, reason } = first;
       entries.set(first, { type, name, at, actor, actorLabel, reason, leaseCount: group.length });
     } else for (const event of group) entries.set(event, event);
