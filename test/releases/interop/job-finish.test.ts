@@ -48,7 +48,18 @@ onEveryEngine("a job attempt that ends", (f) => {
     await passTime(50_000);
     await run.finish(2);
     expect((await run.history())[0]).toMatchObject({ state: "succeeded", scheduledAt: SCHEDULED_AT });
-    expect(await run.ttl()).toBeCloseTo(WEEK_MS + (isResent ? 10_000 : 0), -2);
+    // What's left of the extra minute that the start added.
+    expect(await run.ttl()).toBeCloseTo(WEEK_MS + 10_000, -2);
+  });
+
+  it("is recorded in full, and kept for keepForMs from its end, if its start left no note", async () => {
+    const run = newRun();
+    await run.begin(commandsOf(), 1);
+    await f.gateway.command("HDEL", run.keys.record, "note");
+    await passTime(50_000);
+    await run.finish(1);
+    expect((await run.history())[0]).toMatchObject({ state: "succeeded", scheduledAt: SCHEDULED_AT });
+    expect(await run.ttl()).toBeCloseTo(WEEK_MS, -2);
   });
 
   it("is kept for a longer keepForMs than it began with", async () => {

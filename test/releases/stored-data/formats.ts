@@ -11,6 +11,7 @@ export const FORMAT_COMMITS = [
   "09f9eefe", // Lease marks
   "ad821b55", // The first release
   "0b54be75", // Steps, run sources, and replayed admin requests
+  "a95ae31f", // `oncePer` runs, steps' deadlines, protected leases, denials, and grouped losses
 ] as const;
 
 export type FormatCommit = (typeof FORMAT_COMMITS)[number];

@@ -2,6 +2,7 @@
 
 export const MINUTE_MS = 60_000;
 export const HOUR_MS = 3_600_000;
+export const DAY_MS = 86_400_000;
 /** Long enough that no lease expires unless a test waits for it. */
 export const HELD = { ttlMs: HOUR_MS, renew: false } as const;
 export const LATCH = { count: 3, keepMs: HOUR_MS } as const;
@@ -54,6 +55,19 @@ export const lambdaContext = () => ({ awsRequestId: "request-1", getRemainingTim
 export const DECLINED_RUN = { job: "declined", occurrence: atHour(0) } as const;
 export const CRASHED_RUN = { job: "crashed", occurrence: atHour(0) } as const;
 export const CRASHED_NAMESPACE = "shop";
+
+/** A daily job, before and after it moved. Both are due on January 1 in UTC, but the first is December 31 locally. */
+const DAILY = { job: "daily", oncePer: "day", throwOnFailure: false } as const;
+export const NEW_YORK_RUN = {
+  ...DAILY,
+  schedule: "0 19 * * *",
+  timeZone: "America/New_York",
+  occurrence: atHour(0),
+} as const;
+export const UTC_RUN = { ...DAILY, schedule: "0 6 * * *", timeZone: "UTC", occurrence: atHour(6) } as const;
+
+/** A multi-lock request whose caller chose its identity. */
+export const CHOSEN_CLAIM = { attemptId: "attempt-of-mine", owner: "owner-of-mine" } as const;
 
 /** The `Idempotency-Key` of each admin request. */
 export const REQUEST_IDS = {

@@ -1,9 +1,19 @@
 import { expect, it, vi } from "vitest";
-import { createCron } from "../../../packages/sdk/cron/index.ts";
+import { createCron, step } from "../../../packages/sdk/cron/index.ts";
 import { withEventBridge, withQStash } from "../../../packages/sdk/cron/platforms/index.ts";
 import { KEYS, signedRequest } from "../../cron/platforms/qstash/signed-request.ts";
-import { atHour, HOURLY, LAMBDA_EVENTS, lambdaContext, UNNORMALIZED_RUNS } from "./inputs.ts";
-import { forEachFixture } from "./open-fixture.ts";
+import { CHARGES, createBilling, remainingCalls } from "../billing-job.ts";
+import {
+  atHour,
+  HOUR_MS,
+  HOURLY,
+  LAMBDA_EVENTS,
+  lambdaContext,
+  NEW_YORK_RUN,
+  UNNORMALIZED_RUNS,
+  UTC_RUN,
+} from "./inputs.ts";
+import { forEachFixture, skipTime } from "./open-fixture.ts";
 
 forEachFixture("jobs", "jobs", (f) => {
   const cron = () => createCron({ store: f.store });
@@ -69,6 +79,34 @@ forEachFixture("overdueJobs", "overdue jobs", (f) => {
 
   it("a success still counts after many failures have followed it", async () => {
     expect(await readStatus("failing")).toMatchObject({ overdueSince: new Date(atHour(1)) });
+  });
+});
+
+forEachFixture("oncePerRuns", "runs with oncePer, before and after a change of time zone", (f) => {
+  const cron = () => createCron({ store: f.store });
+
+  it("a finished day doesn't run again at another time", async () => {
+    const moved = { ...NEW_YORK_RUN, schedule: "0 22 * * *", occurrence: atHour(3) };
+    expect(await cron().run(moved, vi.fn())).toMatchObject({ why: "succeeded", result: "done" });
+  });
+
+  it("a half-done day resumes at another time, with the same idempotency key", async () => {
+    skipTime(3 * HOUR_MS);
+    const { job, calls } = createBilling(step);
+    const outcome = await cron().run({ ...UTC_RUN, schedule: "0 9 * * *", occurrence: atHour(9) }, job);
+    expect(outcome).toMatchObject({ outcome: "ran", attempt: 2, result: CHARGES });
+    expect(calls).toMatchObject(remainingCalls(f.expected.calls));
+  });
+
+  it("the next day gets its own run", async () => {
+    skipTime(24 * HOUR_MS);
+    const outcome = await cron().run({ ...UTC_RUN, occurrence: atHour(30) }, () => {});
+    expect(outcome).toMatchObject({ outcome: "ran", attempt: 1 });
+  });
+
+  it("the history has both runs and the skipped duplicate", async () => {
+    const states = (await cron().history(UTC_RUN.job)).map(({ state }) => state);
+    expect(states.toSorted()).toEqual(["failed", "skipped", "succeeded"]);
   });
 });
 

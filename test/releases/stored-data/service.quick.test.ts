@@ -76,3 +76,48 @@ forEachFixture("user", "a user's lease", (f) => {
     expect(body.holders).toMatchObject([{ user: "ann" }]);
   });
 });
+
+forEachFixture("protectedLeases", "a multi-lock lease with a protection mark", (f) => {
+  const { request } = f.expected;
+  const { ttlMs: _, ...withdrawal } = request;
+
+  it.each([
+    { retryOwner: request.owner, isFreed: true },
+    { retryOwner: "another-owner", isFreed: false },
+  ])("can be withdrawn unless another owner has received it since: %j", async ({ retryOwner, isFreed }) => {
+    const { call } = startService(lockService, f.url);
+    expect((await call("POST", "/v1/leases/acquire", { ...request, owner: retryOwner })).status).toBe(200);
+    expect((await call("POST", "/v1/leases/withdraw", withdrawal)).status).toBe(204);
+    for (const name of request.names) expect((await f.locks.inspect(name)).held).toBe(!isFreed);
+  });
+});
+
+forEachFixture("denials", "denied requests", (f) => {
+  const { entries, revokedKey, label } = f.expected;
+
+  it("the audit log lists them along with the actions", async () => {
+    expect(entries).toContainEqual(expect.objectContaining({ action: "refused" }));
+    expect((await startService(lockService, f.url).call("GET", "/v1/audit")).body.entries).toEqual(entries);
+  });
+
+  it("a revoked key's next denial names that key", async () => {
+    const { call } = startService(lockService, f.url);
+    expect((await call("GET", "/v1/me", undefined, revokedKey)).status).toBe(401);
+    expect((await call("GET", "/v1/audit")).body.entries.at(-1)).toMatchObject({
+      actorLabel: label,
+      reason: "The API key was revoked.",
+    });
+  });
+});
+
+forEachFixture("groupedLosses", "a force release of several holders", (f) => {
+  it("is one loss, even after a holder has found out", async () => {
+    const { call } = startService(lockService, f.url);
+    await call("POST", "/v1/locks/pool/extend", { owner: f.expected.owner });
+    expect((await call("GET", "/v1/history?name=pool")).body.events.at(-1)).toMatchObject({
+      type: "lost",
+      alreadyReported: true,
+    });
+    expect((await call("GET", "/v1/stuck")).body.losses).toMatchObject([{ name: "pool", leaseCount: 2 }]);
+  });
+});

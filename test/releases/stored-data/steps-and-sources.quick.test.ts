@@ -2,7 +2,8 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import { createCron, step } from "../../../packages/sdk/cron/index.ts";
 import * as platforms from "../../../packages/sdk/cron/platforms/index.ts";
 import { CHARGES, createBilling, remainingCalls } from "../billing-job.ts";
-import { CRASHED_NAMESPACE, CRASHED_RUN, DECLINED_RUN, HOUR_MS } from "./inputs.ts";
+import { isAtOrAfter } from "./formats.ts";
+import { CRASHED_NAMESPACE, CRASHED_RUN, DAY_MS, DECLINED_RUN, HOUR_MS } from "./inputs.ts";
 import { forEachFixture, skipTime } from "./open-fixture.ts";
 import { PLATFORMS } from "./run-sources.ts";
 
@@ -30,6 +31,31 @@ forEachFixture("steps", "half-done runs", (f) => {
     expect(outcome).toMatchObject({ outcome: "ran", attempt: 2, result: CHARGES });
     expect(calls).toMatchObject(remainingCalls(f.expected.crashed, true));
   });
+
+  const hasDeadline = isAtOrAfter(f.commit, "a95ae31f");
+
+  it(`a failed run still resumes after ${hasDeadline ? "almost 8" : "30"} days`, async () => {
+    skipTime(hasDeadline ? 8 * DAY_MS - HOUR_MS : 30 * DAY_MS);
+    const { job, calls } = createBilling(step);
+    const outcome = await createCron({ store: f.store }).run(DECLINED_RUN, job);
+    expect(outcome).toMatchObject({ outcome: "ran", result: CHARGES });
+    expect(calls).toMatchObject(remainingCalls(f.expected.declined));
+  });
+
+  if (hasDeadline)
+    // The steps' own records have expired by the second time.
+    it.each([8, 30])(
+      "a failed run starts no step after %i days, which is past its deadline",
+      async (days) => {
+        skipTime(days * DAY_MS);
+        const { job, calls } = createBilling(step);
+        await expect(createCron({ store: f.store }).run(DECLINED_RUN, job)).rejects.toMatchObject({
+          code: "refused",
+          message: expect.stringContaining("could only be resumed until 2030-01-09T00:00:00"),
+        });
+        expect(calls).toEqual([]);
+      },
+    );
 
   it("every step gets its recorded idempotency key if the database has lost the run", async () => {
     await f.command("FLUSHALL");

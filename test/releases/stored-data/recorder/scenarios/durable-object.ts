@@ -7,6 +7,8 @@ import { advance } from "../scenario.ts";
 /** Makes every call with this command fail before it reaches the object. */
 type FailCommand = (command: string | undefined) => void;
 
+export const DAILY_RUN = { job: "daily", oncePer: "day", schedule: "0 0 * * *", timeZone: "UTC" } as const;
+
 /** Sends each of the Durable Object's commands at least once. */
 export async function useEveryCommand(build: Build, store: Store, failCommand: FailCommand): Promise<void> {
   await useLocks(build, store);
@@ -57,6 +59,7 @@ async function useJobs(build: Build, store: Store, failCommand: FailCommand): Pr
     { job: "billing", occurrence: "a", throwOnFailure: false },
     createBilling(build.step, decline).job,
   );
+  await cron.run({ ...DAILY_RUN, occurrence: "2100-01-01T00:00:00.000Z" }, () => "done");
   await cron.look("flaky", "a");
   await cron.history("report");
   await cron.status();

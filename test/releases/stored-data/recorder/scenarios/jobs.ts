@@ -1,5 +1,15 @@
 import { KEYS, signedRequest } from "../../../../cron/platforms/qstash/signed-request.ts";
-import { atHour, HOUR_MS, HOURLY, LAMBDA_EVENTS, lambdaContext, UNNORMALIZED_RUNS } from "../../inputs.ts";
+import { createBilling, decline } from "../../../billing-job.ts";
+import {
+  atHour,
+  HOUR_MS,
+  HOURLY,
+  LAMBDA_EVENTS,
+  lambdaContext,
+  NEW_YORK_RUN,
+  UNNORMALIZED_RUNS,
+  UTC_RUN,
+} from "../../inputs.ts";
 import { advance, type Scenarios } from "../scenario.ts";
 
 /** More runs than `cron.status` reads. */
@@ -35,6 +45,20 @@ export const JOB_SCENARIOS = {
       await cron.run({ ...HOURLY, job: "backfilled", occurrence: atHour(1) }, () => {});
       for (let i = 0; i < FAILURE_COUNT; i++)
         await cron.run({ ...HOURLY, job: "failing", occurrence: atHour(1), attempts: 100 }, fail);
+    },
+  },
+
+  oncePerRuns: {
+    since: "a95ae31f",
+    async record({ build, store }) {
+      const cron = build.createCron({ store });
+      await cron.run(NEW_YORK_RUN, () => "done");
+      // A duplicate adds a count of skips to the history.
+      await cron.run(NEW_YORK_RUN, () => "again");
+      await advance(6 * HOUR_MS);
+      const { job, calls } = createBilling(build.step, decline);
+      await cron.run(UTC_RUN, job);
+      return { calls };
     },
   },
 

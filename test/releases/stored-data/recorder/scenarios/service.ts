@@ -1,5 +1,5 @@
 import { SignJWT } from "jose";
-import { atHour, HELD, HOUR_MS, HOURLY, MINUTE_MS, REQUEST_IDS } from "../../inputs.ts";
+import { atHour, CHOSEN_CLAIM, HELD, HOUR_MS, HOURLY, MINUTE_MS, REQUEST_IDS } from "../../inputs.ts";
 import { JWT_ISSUER, mockWebhook, type Service, startService } from "../../service-client.ts";
 import { advance, type Scenarios } from "../scenario.ts";
 
@@ -77,6 +77,41 @@ export const SERVICE_SCENARIOS = {
       await locks.acquire("held", { ttlMs: 3 * HOUR_MS, renew: false });
       using webhook = mockWebhook();
       await monitor(startService(build.lockService, url, webhook.options), 3);
+    },
+  },
+
+  protectedLeases: {
+    since: "a95ae31f",
+    async record({ build, url }) {
+      const { call } = startService(build.lockService, url);
+      const request = { names: ["left", "right"], ...CHOSEN_CLAIM, ttlMs: MINUTE_MS };
+      const { status, body } = await call("POST", "/v1/leases/acquire", request);
+      if (status !== 200) throw new Error(JSON.stringify(body));
+      return { request };
+    },
+  },
+
+  denials: {
+    since: "a95ae31f",
+    async record({ build, url }) {
+      const { call } = startService(build.lockService, url);
+      const { key, id } = (await call("POST", "/v1/keys", { ...API_KEY_SETTINGS, tenant: undefined })).body;
+      await call("POST", "/v1/locks/other/acquire", {}, key);
+      await call("DELETE", `/v1/keys/${id}`);
+      const entries: object[] = (await call("GET", "/v1/audit")).body.entries;
+      return { entries, revokedKey: `${key}`, label: API_KEY_SETTINGS.label };
+    },
+  },
+
+  groupedLosses: {
+    since: "a95ae31f",
+    async record({ build, url }) {
+      const { call } = startService(build.lockService, url);
+      const request = { kind: "semaphore", permits: 2, ttlMs: MINUTE_MS };
+      const { lease } = (await call("POST", "/v1/locks/pool/acquire", request)).body;
+      await call("POST", "/v1/locks/pool/acquire", request);
+      await call("DELETE", "/v1/locks/pool", { reason: "hung" });
+      return { owner: `${lease.owner}` };
     },
   },
 
