@@ -4,9 +4,8 @@
 --                          received it. The lease keeps the first call's owner, whose cancel must not end it.
 --                          An extended vote also counts as adopted, because any such call may rely on it.
 --                          So does a converted lease, which lets ../extend.lua accept its earlier tokens.
---   +=+attempt             The lease is protected: it's a multi-lock lease, which 0b54be75's service
---                          cancels when another request with its ID times out. Its scripts read this mark
---                          as adopted and spare the lease, while a withdrawal here still ends it.
+--   +=+attempt             Only in a95ae31f's format, on a multi-lock lease. It contains the mark above, but
+--                          the lease isn't adopted, so a withdrawal must still end it.
 --   +=fence:expiry:nonce   The lease is that waiter's unconfirmed reservation. The mark no longer applies
 --                          once the lease's expiry has changed.
 --
@@ -28,10 +27,6 @@ function Marks.adopt(record, attempt)
   local at = find(record, '=+' .. attempt)
   if at then record.marks = string.sub(record.marks, 1, at - 1) .. string.sub(record.marks, at + 2) end
   if not find(record, attempt) then record.marks = record.marks .. '+' .. attempt end
-end
-
-function Marks.protect(record, attempt)
-  if not find(record, attempt) then record.marks = record.marks .. '+=+' .. attempt end
 end
 
 local function reservation_prefix(holder)
