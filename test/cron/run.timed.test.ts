@@ -167,16 +167,15 @@ onEveryEngine("cron.run", (f) => {
       expect(await cronClient(f).cron.history(job)).toMatchObject([{ state: "abandoned" }]);
     });
 
-    it("succeeds with LockLostError recorded if it blocks the thread past its lease", async () => {
+    it("succeeds with LockLostError recorded if it blocks the thread past its lease without taking its signal", async () => {
       const job = f.name();
       const clock = adjustableClock();
       const { cron } = cronClient(f, { clock });
-      const outcome = await cron.run({ job, occurrence: NIGHT }, ({ signal }) => {
-        const before = signal.aborted;
+      const outcome = await cron.run({ job, occurrence: NIGHT }, () => {
         clock.freeze(60_000);
-        return before;
+        return "done";
       });
-      expect(outcome).toMatchObject({ outcome: "ran", result: false });
+      expect(outcome).toMatchObject({ outcome: "ran", result: "done" });
       const marked = {
         state: "succeeded",
         error: expect.stringMatching(/^LockLostError: the lease .* was lost/),

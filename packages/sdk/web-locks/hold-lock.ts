@@ -1,8 +1,10 @@
 import { guardSignal } from "../core/abort-signals.ts";
 import { raceTimeout } from "../core/clock.ts";
 import { type Lease, systemClock } from "../core/index.ts";
+import { actualLossSignal } from "../core/lease/actual-loss-signal.ts";
 import { startCallback } from "../core/lease/extend-before-callback.ts";
 import { keepAlive } from "../core/lease/held-lease.ts";
+import { peekSignal } from "../core/lease/interruption.ts";
 import type { RequestArguments } from "./request-arguments.ts";
 import type { PromiseResolvers, TaskQueue, UnsettledRequest } from "./task-queue.ts";
 import type { Lock, LockMode } from "./types.ts";
@@ -55,30 +57,44 @@ export function holdLock(
   const { fence } = lease;
   let isRequestSettled = false;
   const stopKeepAlive = keepAlive(lease);
+  const lossSignal = actualLossSignal(lease);
   // The callback could block the thread until the lease expires, so that no timer gets to fire. Check the lease
   // whenever `signal` is read, so `signal` still reports the loss.
-  guardSignal(lockLostController.signal, () => void lease.signal.aborted);
-  lease.signal.addEventListener("abort", onLost, { once: true });
-  if (lease.signal.aborted) onLost();
+  guardSignal(lockLostController.signal, () => void lease.remainingMs());
+  watch(lossSignal);
   unsettledRequest.onStolen = () => {
     if (unsettledRequest.stolenByFence > fence) handleLoss("it was stolen");
   };
   unsettledRequest.onStolen();
 
   const runCallback = (lock: Lock | null) => startCallback(lease, () => callback(lock));
-  invokeCallback(runCallback, new GrantedLock({ name, mode, fence, signal: lockLostController.signal })).then(
+  const grantedLock = new GrantedLock({
+    name,
+    mode,
+    fence,
+    get signal() {
+      // `close()` aborts this before the lease ends. A callback that never takes its signal can still finish meanwhile.
+      watch(lease.signal);
+      return lockLostController.signal;
+    },
+  });
+  invokeCallback(runCallback, grantedLock).then(
     (value) => releaseAndSettle(() => requestResolvers.resolve(value)),
     (error) => releaseAndSettle(() => requestResolvers.reject(error)),
   );
 
+  function watch(signal: AbortSignal): void {
+    signal.addEventListener("abort", onLost, { once: true });
+    if (signal.aborted) onLost();
+  }
+
   function stopHolding(): void {
     isRequestSettled = true;
     stopKeepAlive();
-    lease.signal.removeEventListener("abort", onLost);
   }
 
   function onLost(): void {
-    handleLoss("its lease ended", lease.signal.reason);
+    handleLoss("its lease ended", peekSignal(lease).reason);
   }
 
   function handleLoss(reason: string, cause?: unknown): void {
@@ -87,7 +103,7 @@ export function holdLock(
     reportLoss(reason, cause);
     // If `lease.signal` has aborted but the lease is still valid, the client is closing. Keep the lease so the callback
     // can finish.
-    if (lease.signal.aborted && lease.remainingMs() > 0) return;
+    if (peekSignal(lease).aborted && lease.remainingMs() > 0) return;
     // Stops the renewal, and releases the lease if it still exists.
     lease.release().catch(() => {});
   }

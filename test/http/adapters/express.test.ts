@@ -3,7 +3,9 @@ import { request } from "node:http";
 import { ReadableStream } from "node:stream/web";
 import express, { type ErrorRequestHandler, type RequestHandler } from "express";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { createLocks } from "../../../packages/sdk/core/index.ts";
 import * as forExpress from "../../../packages/sdk/http/express/index.ts";
+import { createOnce } from "../../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../../support/event-order.ts";
 import { serve } from "../../support/http-server.ts";
@@ -44,6 +46,28 @@ describe("idempotent() in Express", () => {
     onTestFinished(stop);
     return { send: createCaller(url), logged, url };
   }
+
+  it("stores the response of a handler that never took its signal and ends after close()'s deadline", async () => {
+    const [store, overdue] = [memoryStore(), gate()];
+    const locks = createLocks({ store });
+    let client = createOnce({ store, locks });
+    const handler: RequestHandler = (_, response) => overdue.opened.then(() => response.send("paid"));
+    const started = vi.fn(handler);
+    const wrapped = forExpress.idempotent(started, { once: () => client, scope: () => "ann" });
+    const { url, stop } = await serve(express().use(allowOrigin, express.json(), wrapped));
+    onTestFinished(stop);
+    const send = createCaller(url);
+    const first = send();
+    await vi.waitFor(() => expect(started).toHaveBeenCalled());
+    // This callback's signal aborts along with the handler's.
+    const witness = locks.request("witness", ({ signal }) => {
+      signal.addEventListener("abort", overdue.open);
+      return locks.close({ until: AbortSignal.abort() });
+    });
+    await witness.catch(() => {});
+    client = createOnce({ store });
+    expect([await first, await send()]).toEqual(["200 paid", "200 paid replayed"]);
+  });
 
   it.each<[string, RequestHandler, string]>([
     ["a response sent with json()", (_, response) => response.status(201).json("paid"), '201 "paid"'],

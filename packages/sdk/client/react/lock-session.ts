@@ -8,6 +8,7 @@ import {
   type Locks,
 } from "../../core/index.ts";
 import { isHeldLease } from "../../core/lease/held-lease.ts";
+import { peekSignal } from "../../core/lease/interruption.ts";
 import { clientInternals } from "../client-internals.ts";
 import type { QueuePosition } from "../open-attempt-tracker.ts";
 import { isPrerendering } from "../page/prerendering.ts";
@@ -165,7 +166,7 @@ export class LockSession {
     });
     onLeaseEnd(lease, () => {
       if (this.#lease !== lease) return;
-      const { reason } = lease.signal;
+      const { reason } = peekSignal(lease);
       this.#stopIdleTimer();
       if (!(reason instanceof LockLostError)) return this.#setState(IDLE);
       this.#setState({ status: "lost", reason: reason.reason });

@@ -4,6 +4,7 @@ import { lockedResponse } from "../../core/kinds/locked-response.ts";
 import type { Mutexes } from "../../core/kinds/mutexes.ts";
 import type { RequestOptions } from "../../core/lease/acquire-options.ts";
 import { actualLossSignal } from "../../core/lease/actual-loss-signal.ts";
+import { isStoppedByClose, peekSignal } from "../../core/lease/interruption.ts";
 import { withResolvers } from "../../core/promise-with-resolvers.ts";
 import { isResponse } from "../../runs/results/classify-response.ts";
 import { isStreamingResponse, readBodyUpTo } from "../body-streams.ts";
@@ -49,10 +50,9 @@ export async function respondUnderLock(
     // The request's timers renew the lease, so a Worker must keep it alive.
     waitUntil?.(lockEnded.catch(() => {}));
     const resultIfReleaseIsSlow = workEnded.promise.then(async (lease) => {
-      const lossSignal = actualLossSignal(lease);
-      const wasLost = lossSignal.aborted;
+      const wasLost = actualLossSignal(lease).aborted || isStoppedByClose(lease);
       await waitBriefly(lockEnded);
-      if (wasLost) throw lossSignal.reason;
+      if (wasLost) throw peekSignal(lease).reason;
       return workResult;
     });
     return Promise.race([lockEnded, resultIfReleaseIsSlow]);

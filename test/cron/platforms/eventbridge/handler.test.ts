@@ -226,7 +226,8 @@ onEveryEngine("withEventBridge", (f) => {
     async (options) => {
       const context = contextFor(6000);
       const handler = withEventBridge("report", (_, { run }) => once(run.signal, "abort"), options);
-      expect(await invoke(handler, event(), context)).toBe("ok");
+      expect(await invoke(handler, event(), context)).toBe("error");
+      expect(await createCron().history("report")).toMatchObject([{ state: "abandoned" }]);
       expect(context.getRemainingTimeInMillis()).toBeLessThanOrEqual(100);
     },
   );

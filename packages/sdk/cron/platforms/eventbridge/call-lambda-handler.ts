@@ -1,5 +1,6 @@
 import { onAbort } from "../../../core/abort-signals.ts";
 import { invalid } from "../../../core/errors.ts";
+import { signalUseOf } from "../../../runs/attempt/signal-use.ts";
 import type { WithRun } from "../attach-run-property.ts";
 import { overrideMethods } from "../override-methods.ts";
 
@@ -48,7 +49,7 @@ export async function callHandler<Event, Context, Result>(
     };
     const returnValue = handler(event, handlerContext, rejectCallback as never);
     if (typeof returnValue?.then === "function") returnValue.then(resolve, reject);
-    else onAbort(context.run.signal, () => reject(handlerUnfinishedError()));
+    else onAbort(signalUseOf(context.run).signal, () => reject(handlerUnfinishedError()));
   });
   // A list has no status, and a step's placeholder, which is a list, throws if it's read.
   if (Array.isArray(result)) return result;
