@@ -6,6 +6,7 @@ import { expire, forcedRelease, renew } from "./lease-lifecycle.ts";
 import { response } from "./locked-response.ts";
 import { memory } from "./memory.ts";
 import { lazyScenario, type Scenario } from "./scenario.ts";
+import { stopping } from "./stopping.ts";
 import { webLocks } from "./web-locks.ts";
 
 export const AWAIT_USING = "await using";
@@ -28,5 +29,6 @@ export const scenarios: readonly Scenario[] = [
   upstash,
   webLocks,
   memory,
+  stopping,
   client,
 ];
