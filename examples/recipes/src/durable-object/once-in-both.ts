@@ -1,7 +1,11 @@
 import type { Once } from "holdfast/once";
 
-/** Runs `work` unless either namespace has completed `key`. README.md has the migration steps. */
-export async function onceInBoth<T>(
+/**
+ * Runs `work` unless either namespace has completed `key`. README.md has the migration steps.
+ *
+ * `work` must return a value, even if it ignores its signal. Otherwise, it runs again if it finishes after an abort.
+ */
+export async function onceInBoth<T extends NonNullable<unknown> | null>(
   newOnce: Once,
   oldOnce: Once,
   key: string,
