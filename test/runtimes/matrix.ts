@@ -9,6 +9,7 @@ import { fileURLToPath } from "node:url";
 import { chromiumPath } from "../../scripts/system-packages.ts";
 import { startChromium } from "../support/chromium.ts";
 import { type RunningServer, serve } from "../support/http-server.ts";
+import { TRUST_ENV } from "../support/loopback-certificate.ts";
 import { deployedCompatibility } from "../support/start-built-worker.ts";
 import { startWorkerd, workerdVersion } from "../support/workerd.ts";
 import type { App } from "./app.ts";
@@ -35,7 +36,7 @@ async function runProgram(
     cwd: app.folder,
     stdio: ["ignore", "pipe", "pipe"],
     // Don't inherit environment variables, which could mask missing settings.
-    env: { PATH: process.env.PATH ?? "", HOME: app.folder, TMPDIR: app.folder, NO_COLOR: "1" },
+    env: { PATH: process.env.PATH ?? "", HOME: app.folder, TMPDIR: app.folder, NO_COLOR: "1", ...TRUST_ENV },
     signal,
     killSignal: "SIGKILL",
   });
@@ -190,7 +191,7 @@ export const chromium: Runtime = {
     signal.addEventListener("abort", closeBrowser, { once: true });
     const errorLines: string[] = [];
     try {
-      const page = await browser.newPage();
+      const page = await browser.newPage({ ignoreHTTPSErrors: true });
       page.on("pageerror", (error) => errorLines.push(String(error)));
       page.on("console", (message) => errorLines.push(message.text()));
       await page.goto(pageUrl);

@@ -1,9 +1,10 @@
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { redisServerPath, startRedisServer } from "../../packages/dev/testing/node/index.ts";
 import { isCi } from "../../packages/dev/testing/node/redis-test-engines.ts";
 import { startWorker } from "../support/start-built-worker.ts";
+import { startTlsFront } from "../support/tls-front.ts";
 import { buildApp } from "./app.ts";
 import {
   bun,
@@ -22,7 +23,12 @@ import { scenarios } from "./scenarios/index.ts";
 import type { Report, ScenarioConfig } from "./scenarios/scenario.ts";
 import { tcpScenarios } from "./scenarios/tcp.ts";
 
-// `npm test -- runtimes` runs the built packages in all runtimes.
+// `npm test -- runtimes` runs the built packages in all runtimes, over TLS.
+
+// Miniflare reads the certificates that workerd trusts when it's imported.
+await vi.hoisted(async () => {
+  Object.assign(process.env, (await import("../support/loopback-certificate.ts")).TRUST_ENV);
+});
 
 const TOKEN = "runtimes-token";
 const API_KEY = "runtimes-api-key";
@@ -52,17 +58,21 @@ beforeAll(async () => {
   const redis = redisServerPath() ? await startRedis() : undefined;
   stage = { app, pageUrl: page.url };
   const closedUrl = `http://127.0.0.1:${await freePort()}`;
-  const urls = { gatewayUrl: gateway.url, workerUrl: worker.url, closedUrl };
+  const urls = { gatewayUrl: await overTls(gateway.url), workerUrl: await overTls(worker.url), closedUrl };
   setting = { token: TOKEN, apiKey: API_KEY, ...urls, ...(redis && { redis }) };
 });
 afterAll(() => stack.disposeAsync());
+
+async function overTls(url: string): Promise<string> {
+  return stack.use(await startTlsFront(url)).url;
+}
 
 /** A real redis-server for the TCP adapters. */
 async function startRedis(): Promise<ScenarioConfig["redis"]> {
   const server = stack.use(await startRedisServer());
   const gateway = await startGateway({ port: 0, tokens: TOKEN, redisUrl: server.url });
   stack.defer(() => gateway.close());
-  return { url: server.url, gatewayUrl: gateway.url };
+  return { url: server.url, gatewayUrl: await overTls(gateway.url) };
 }
 
 /** In CI, a missing runtime is a failure. */

@@ -7,6 +7,8 @@ export type Direction = "up" | "down" | "both";
 /** A proxy that delays, stalls, or drops connections on demand and is otherwise lossless. */
 export interface TcpProxy extends AsyncDisposable {
   readonly port: number;
+  /** How many connections it has accepted. */
+  readonly connectionCount: number;
   /** Latency in each direction, in milliseconds. */
   delayMs: number;
   /** Buffers all data in this direction, on both existing and new connections. */
@@ -15,6 +17,8 @@ export interface TcpProxy extends AsyncDisposable {
   resume(): void;
   /** Drops all connections and their buffered data. New connections still work. */
   cut(): void;
+  /** Discards all data on the existing connections without closing them, as a NAT that forgot them does. */
+  silence(): void;
   /** Discards the server's next reply and drops that connection. */
   loseNextReply(): void;
 }
@@ -27,13 +31,16 @@ interface SocketPair {
 /** Listens on a free loopback port and forwards bytes to `targetPort`. */
 export async function startTcpProxy(targetPort: number): Promise<TcpProxy> {
   const socketPairs = new Set<SocketPair>();
+  const silencedSockets = new WeakSet<Socket>();
   const stalledDirections = { up: false, down: false };
   let shouldDropNextReply = false;
+  let connectionCount = 0;
 
   const server = createServer({ noDelay: true }, (client) => {
     const upstream = connect({ port: targetPort, host: "127.0.0.1", noDelay: true });
     const pair = { client, upstream };
     socketPairs.add(pair);
+    connectionCount++;
     const propagateClose = (socket: Socket, peerSocket: Socket) => {
       socket.on("error", () => peerSocket.destroy());
       // Use `end` instead of `destroy` so pending data still arrives.
@@ -56,6 +63,7 @@ export async function startTcpProxy(targetPort: number): Promise<TcpProxy> {
   await once(server, "listening");
 
   function forward(chunk: Buffer | string, destination: Socket): void {
+    if (silencedSockets.has(destination)) return;
     // Timers with equal delays fire in order, so chunks stay in order.
     if (proxy.delayMs > 0) setTimeout(() => destination.writable && destination.write(chunk), proxy.delayMs);
     else destination.write(chunk);
@@ -67,6 +75,9 @@ export async function startTcpProxy(targetPort: number): Promise<TcpProxy> {
   }
   const proxy: TcpProxy = {
     port: (server.address() as AddressInfo).port,
+    get connectionCount() {
+      return connectionCount;
+    },
     delayMs: 0,
     stall(direction) {
       if (direction !== "down") stalledDirections.up = true;
@@ -79,6 +90,9 @@ export async function startTcpProxy(targetPort: number): Promise<TcpProxy> {
       socketPairs.forEach(applyStallState);
     },
     cut: () => socketPairs.forEach(resetSockets),
+    silence() {
+      for (const { client, upstream } of socketPairs) silencedSockets.add(client).add(upstream);
+    },
     loseNextReply() {
       shouldDropNextReply = true;
     },

@@ -1,6 +1,3 @@
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { Redis as Redis5 } from "ioredis";
 import { createClient as createClient5 } from "redis";
 import { createClientPool } from "redis-6";
@@ -9,46 +6,32 @@ import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
 import { type RedisServer, realRedis, startRedisServer } from "../../../packages/dev/testing/node/index.ts";
 import { createLocks, type Store } from "../../../packages/sdk/core/index.ts";
 import { ioredisStore, nodeRedisStore } from "../../../packages/sdk/stores/redis/index.ts";
+import { CERTIFICATE, CERTIFICATE_FILE } from "../../support/loopback-certificate.ts";
 import { testClients } from "./client-factories.ts";
 
-/** A self-signed certificate for 127.0.0.1 and its key, for this test only. */
-const CERT = `-----BEGIN CERTIFICATE-----
-MIIBjzCCATagAwIBAgIUL2nMTdkATF/2FJaPYM0+XLKUo50wCgYIKoZIzj0EAwIw
-FDESMBAGA1UEAwwJMTI3LjAuMC4xMCAXDTI2MTEyMTE2NDAyMVoYDzIxMjYxMDI4
-MTY0MDIxWjAUMRIwEAYDVQQDDAkxMjcuMC4wLjEwWTATBgcqhkjOPQIBBggqhkjO
-PQMBBwNCAATaLMlXwMPZR8IdJRoB7sI+kpK89FUC0uritrmc2Pqc+Z77CYzM1/Y3
-V8Y9ZHJImyIzQXxo/h4fzsQyFYa35Gddo2QwYjAdBgNVHQ4EFgQUggqwjNtkAZhy
-XP8knFypWoG6X4MwHwYDVR0jBBgwFoAUggqwjNtkAZhyXP8knFypWoG6X4MwDwYD
-VR0TAQH/BAUwAwEB/zAPBgNVHREECDAGhwR/AAABMAoGCCqGSM49BAMCA0cAMEQC
-ICk8G+DvrefjWypuUg73TktwjvZ0S2LPaqoIA49tImAmAiAUfyMktIi7opAiuN6M
-i8/lCuLxSAoqC9gIO0VFxzOuDw==
------END CERTIFICATE-----
------BEGIN PRIVATE KEY-----
-MIGHAgEAMBMGByqGSM49AgEGCCqGSM49AwEHBG0wawIBAQQgUN3ZFHRe0nyE40zW
-8CM6leZwSjlil/FQCcSocDX4R2qhRANCAATaLMlXwMPZR8IdJRoB7sI+kpK89FUC
-0uritrmc2Pqc+Z77CYzM1/Y3V8Y9ZHJImyIzQXxo/h4fzsQyFYa35Gdd
------END PRIVATE KEY-----`;
 /** The permissions listed in docs/reference/settings.md, plus those TCP clients need. */
 const USER =
   "locks on >password resetkeys ~holdfast:* resetchannels &holdfast:* -@all +eval +evalsha +subscribe +publish +time +get +set +del +exists +pexpire +hdel +hget +hmget +hset +mget +restore +zadd +zcount +zrange +zrangebyscore +zrem +zremrangebyscore +zrevrange +zscore +scan +hello +info +ping";
 
 let server: RedisServer;
 let tlsPort: number;
-let folder: string;
 if (realRedis())
   beforeAll(async () => {
-    folder = await mkdtemp(join(tmpdir(), "holdfast-tls-"));
-    const file = join(folder, "cert.pem");
-    await writeFile(file, CERT);
     tlsPort = await freePort();
-    const tls = ["--tls-port", `${tlsPort}`, "--tls-cert-file", file, "--tls-key-file", file];
+    const tls = [
+      "--tls-port",
+      `${tlsPort}`,
+      "--tls-cert-file",
+      CERTIFICATE_FILE,
+      "--tls-key-file",
+      CERTIFICATE_FILE,
+    ];
     server = await startRedisServer({
       args: [...tls, "--tls-auth-clients", "no", "--user", ...USER.split(" ")],
     });
   });
 afterAll(async () => {
   await server?.stop();
-  if (folder) await rm(folder, { recursive: true });
 });
 const clients = testClients();
 let names = 0;
@@ -99,9 +82,11 @@ stores["node-redis 5"] = async ({ url }) =>
   nodeRedisStore(await clients.keep(createClient5({ url })).connect());
 const login = { username: "locks", password: "password" };
 stores["ioredis with TLS and minimal ACL permissions"] = () =>
-  ioredisStore(clients.ioredis({ port: tlsPort }, { tls: { ca: CERT }, ...login }));
+  ioredisStore(clients.ioredis({ port: tlsPort }, { tls: { ca: CERTIFICATE }, ...login }));
 stores["node-redis with TLS and minimal ACL permissions"] = async () =>
-  nodeRedisStore(await clients.nodeRedis({ port: tlsPort }, { socket: { tls: true, ca: CERT }, ...login }));
+  nodeRedisStore(
+    await clients.nodeRedis({ port: tlsPort }, { socket: { tls: true, ca: CERTIFICATE }, ...login }),
+  );
 
 describe.each(Object.entries(stores))("a store using %s", (_, make) => {
   if (!realRedis()) return;
