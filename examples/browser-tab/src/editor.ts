@@ -10,7 +10,7 @@ const client = createClient({
   },
 });
 /** How long a crashed tab blocks the document. */
-const TTL_MS = 15_000;
+const TTL_MS = 30_000;
 
 const find = <E extends HTMLElement>(id: string): E => {
   const element = document.getElementById(id);
