@@ -1,0 +1,41 @@
+import { parseUrl } from "../../core/parse-url.ts";
+import { sendAroundStalls } from "../../core/store/stalled-connections.ts";
+import type { UpstashRequest, UpstashRequester } from "./read-your-writes-token.ts";
+
+/**
+ * Sends a request through the client, avoiding connections that have gone silent.
+ *
+ * @param host - Undefined for a custom requester, which manages its own connections.
+ */
+export function requestAroundStalls(
+  requester: UpstashRequester,
+  host: string | undefined,
+  request: UpstashRequest,
+): Promise<unknown> {
+  const send = () => requester.request(request);
+  if (host === undefined) return send();
+  return sendAroundStalls(host, async (connectionInit) => {
+    const response = await (connectionInit ? withFetchInit(host, connectionInit, send) : send());
+    // The client makes up a response after an abort.
+    request.signal.throwIfAborted();
+    return response;
+  });
+}
+
+/**
+ * Adds options to the `fetch` call that `send` makes to `host`. The client accepts neither a `fetch` nor these
+ * options, and bypassing it would skip middleware that may rewrite keys. But it calls the global `fetch` before its
+ * first `await`, so this replaces the global only until `send` returns, and no unrelated code runs in between.
+ */
+function withFetchInit<T>(host: string, extraInit: RequestInit, send: () => T): T {
+  const original = globalThis.fetch;
+  const replacement: typeof fetch = (input, init) =>
+    original(input, parseUrl(String(input))?.host === host ? { ...init, ...extraInit } : init);
+  // Unlike an assignment, this doesn't throw if the global is read-only.
+  Reflect.set(globalThis, "fetch", replacement);
+  try {
+    return send();
+  } finally {
+    Reflect.set(globalThis, "fetch", original);
+  }
+}
