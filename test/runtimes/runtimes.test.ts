@@ -58,13 +58,18 @@ beforeAll(async () => {
   const redis = redisServerPath() ? await startRedis() : undefined;
   stage = { app, pageUrl: page.url };
   const closedUrl = `http://127.0.0.1:${await freePort()}`;
-  const urls = { gatewayUrl: await overTls(gateway.url), workerUrl: await overTls(worker.url), closedUrl };
+  const urls = {
+    gatewayUrl: await overTls(gateway.url),
+    slowGatewayUrl: await overTls(gateway.url, 1300),
+    workerUrl: await overTls(worker.url),
+    closedUrl,
+  };
   setting = { token: TOKEN, apiKey: API_KEY, ...urls, ...(redis && { redis }) };
 });
 afterAll(() => stack.disposeAsync());
 
-async function overTls(url: string): Promise<string> {
-  return stack.use(await startTlsFront(url)).url;
+async function overTls(url: string, delayMs = 0): Promise<string> {
+  return stack.use(await startTlsFront(url, delayMs)).url;
 }
 
 /** A real redis-server for the TCP adapters. */

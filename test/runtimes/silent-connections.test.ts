@@ -100,8 +100,7 @@ describe.concurrent("after a slow reply", () => {
   });
 
   it("Deno.test finds no leak", async () => {
-    await using front = await startTlsFront(gatewayUrl);
-    front.delayMs = 1600;
+    await using front = await startTlsFront(gatewayUrl, 1600);
     const args = ["test", ...DENO_FLAGS, hostFile("deno-leak-check"), "--", front.url, TOKEN];
     expect((await run(denoFile, args, processOptions)).stdout).toContain("1 passed");
     expect(front.network.connectionCount).toBeGreaterThan(1);

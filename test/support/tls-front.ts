@@ -13,34 +13,31 @@ export interface TlsFront extends AsyncDisposable {
   readonly network: TcpProxy;
   /** The requests that have arrived. */
   readonly requests: readonly { readonly httpVersion: string; readonly isEventStream: boolean }[];
-  /** How long each request waits before it's forwarded. */
-  delayMs: number;
 }
 
-export async function startTlsFront(targetUrl: string): Promise<TlsFront> {
+/** @param delayMs - How long each request waits before it's forwarded. */
+export async function startTlsFront(targetUrl: string, delayMs = 0): Promise<TlsFront> {
   const requests: TlsFront["requests"][number][] = [];
   const options = { key: CERTIFICATE, cert: CERTIFICATE, allowHTTP1: true };
   const server = createSecureServer(options, async (request, response) => {
     const { httpVersion, headers } = request;
     requests.push({ httpVersion, isEventStream: headers.accept === "text/event-stream" });
-    if (front.delayMs > 0) await sleep(front.delayMs);
+    if (delayMs > 0) await sleep(delayMs);
     forward(targetUrl, request, response);
   });
   // Like a load balancer, give clients no Keep-Alive hint.
   Object.assign(server, { keepAliveTimeout: 0 });
   await once(server.listen(0, "127.0.0.1"), "listening");
   const network = await startTcpProxy((server.address() as AddressInfo).port);
-  const front: TlsFront = {
+  return {
     url: `https://127.0.0.1:${network.port}`,
     network,
     requests,
-    delayMs: 0,
     async [Symbol.asyncDispose]() {
       await network[Symbol.asyncDispose]();
       server.close();
     },
   };
-  return front;
 }
 
 function forward(targetUrl: string, request: Http2ServerRequest, response: Http2ServerResponse): void {

@@ -9,13 +9,13 @@ const url = process.argv[2] ?? "";
 const agent = new MockAgent();
 agent.disableNetConnect();
 setGlobalDispatcher(agent);
-const replyTo = (name: string) =>
-  agent
-    .get(url)
-    .intercept({ path: "/", method: "POST", body: (body) => body.includes(name) })
-    .reply(400, { error: "ERR from the mock" });
-replyTo("slow").delay(1500);
-replyTo("later");
+const pool = agent.get(url);
+const [post, reply] = [{ path: "/", method: "POST" }, { error: "ERR from the mock" }];
+pool.intercept(post).reply(400, reply).delay(1500);
+pool
+  .intercept({ ...post, body: /EVAL/ })
+  .reply(400, reply)
+  .persist();
 
 const call = (name: string) =>
   createLocks({ store: restStore({ url, token: "token" }) })

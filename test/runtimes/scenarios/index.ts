@@ -6,6 +6,7 @@ import { expire, forcedRelease, renew } from "./lease-lifecycle.ts";
 import { response } from "./locked-response.ts";
 import { memory } from "./memory.ts";
 import { lazyScenario, type Scenario } from "./scenario.ts";
+import { slowReply } from "./slow-reply.ts";
 import { stopping } from "./stopping.ts";
 import { webLocks } from "./web-locks.ts";
 
@@ -23,6 +24,7 @@ export const scenarios: readonly Scenario[] = [
   fences,
   lazyScenario(AWAIT_USING, async () => (await import("./await-using.ts")).awaitUsing),
   errors,
+  slowReply,
   mutexEntry,
   response,
   first,

@@ -65,6 +65,8 @@ export interface ScenarioConfig {
   /** Isolates the runtimes, which share one gateway. */
   readonly namespace: string;
   readonly gatewayUrl: string;
+  /** The same gateway, with replies that take over a second. */
+  readonly slowGatewayUrl: string;
   readonly token: string;
   /** The lock service and its API key. */
   readonly workerUrl: string;
