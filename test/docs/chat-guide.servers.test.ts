@@ -221,14 +221,14 @@ onRealEngine("the chat example", (f) => {
 
     // Workers aren't notified of shutdown.
     if (start === inNode)
-      it("saves the partial reply and releases the lock when the server shuts down", async () => {
+      it("saves the partial reply and releases the lock at the shutdown deadline", async () => {
         const source = `${readFileSync(chatExample("chat.ts"), "utf8")}\nexport { locks };`;
         const [chat, guide] = [openChat(), await import(write(`chat-${crypto.randomUUID()}.ts`, source))];
         const body = JSON.stringify({ id: chat.id, text: "one" });
         const request = new Request(app.url, { method: "POST", body });
         const { ended } = await chat.follow(await chatApp(guide, backend.url)(request));
-        await guide.locks.close({ until: AbortSignal.timeout(PATIENCE.timeout) });
-        expect(await ended).toContain("[DONE]");
+        await guide.locks.close({ until: AbortSignal.timeout(100) });
+        expect(await ended).toMatch(/^LockLostError: .* its client was closed/);
         expect([chat.saved(), await chat.holder()]).toEqual([["one", "Hello"], undefined]);
       });
 
