@@ -46,6 +46,27 @@ onEveryEngine("P15 a renewed lease", (fixture) => {
     );
   });
 
+  it("survives an outage that covers the first renewal of a process and its database", async () => {
+    const requestMs = 1200;
+    let isDown = false;
+    const { locks } = fixture.client({
+      timeoutMs: 5000,
+      async fetch(url, init) {
+        if (isDown) return never();
+        await sleep(requestMs);
+        const isDigest = String(init?.body).includes("EVALSHA");
+        return isDigest ? Response.json({ error: "NOSCRIPT" }, { status: 400 }) : fetch(url, init);
+      },
+    });
+    const lease = await locks.acquire(fixture.name(), { renew: true });
+    isDown = true;
+    await sleep(lease.remainingMs() - 1000 - requestMs);
+    isDown = false;
+    await sleep(4000);
+    expect(lease.signal.aborted).toBe(false);
+    await lease.release();
+  });
+
   it("stays held if replies take longer than the interval between renewal retries", async () => {
     const { locks, network } = await fixture.warmClient({ timeoutMs: 5000 });
     const lease = await locks.acquire(fixture.name(), { ttlMs: 9000, renew: true });
