@@ -6,7 +6,11 @@ export const slowReply: Scenario = {
   name: "slow reply",
   async run({ name, namespace, slowGatewayUrl: url, token }) {
     const isHeld = async () =>
-      (await createLocks({ store: restStore({ url, token }), namespace }).inspect(name)).held;
+      (
+        await createLocks({ store: restStore({ url, token, retry: { retries: 0 } }), namespace }).inspect(
+          name,
+        )
+      ).held;
     equal(await Promise.all([isHeld(), pause(1100).then(isHeld)]), [false, false], "both calls' results");
   },
 };

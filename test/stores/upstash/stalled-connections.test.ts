@@ -10,7 +10,9 @@ afterEach(() => void vi.unstubAllGlobals());
 
 /** Replaces `fetch` with a runtime whose shared connections to the database are silent. */
 function silenceSharedConnections() {
-  const fetch = vi.fn(async (url: string, { keepalive, signal }: RequestInit) => {
+  const fetch = vi.fn(async (url: string, { keepalive, signal, body }: RequestInit) => {
+    if (keepalive === false && String(body).includes("EVALSHA"))
+      return Response.json({ error: "NOSCRIPT" }, { status: 400 });
     if (keepalive === false || url === OTHER_URL) return Response.json({ result: 1 });
     return new Promise<never>((_, reject) => signal?.addEventListener("abort", () => reject(signal.reason)));
   });
@@ -25,9 +27,11 @@ describe.each([
   const connect = () =>
     new Redis({ url: `https://${crypto.randomUUID()}.invalid`, token: "token", retry: false });
 
-  it("retries on another connection, and leaves the global fetch in place", async () => {
+  it("loads and runs the script on another connection, and leaves the global fetch in place", async () => {
     const fetch = silenceSharedConnections();
     expect(await upstashStore(connect(), { timeoutMs: 600 }).run(SCRIPT, [], [])).toBe(1);
+    expect(fetch.mock.calls.slice(-2).map(([, { keepalive }]) => keepalive)).toEqual([false, false]);
+    expect(fetch.mock.calls.filter(([, { keepalive }]) => keepalive === false)).toHaveLength(2);
     expect(globalThis.fetch).toBe(fetch);
   });
 

@@ -20,8 +20,8 @@ export function createDetour(): Detour {
     pendingCount++;
     try {
       return await send({
-        // A sandbox, such as Next.js's edge runtime, can use Node's `fetch` without access to its dispatcher.
-        ...(globalDispatcher(1) && { dispatcher: http1Dispatcher }),
+        // Without undici 8's dispatcher, this is an older Node, which already uses HTTP/1.1, or a sandbox such as Jest's.
+        ...(globalDispatcher(2) && { dispatcher: http1Dispatcher }),
         ...(client && { client }),
         keepalive: false,
       });
@@ -57,7 +57,7 @@ function globalDispatcher(version: 1 | 2): Dispatcher | undefined {
 const http1Dispatcher: Dispatcher = {
   /** Makes `fetch` pass the body as a string, which a `MockAgent` can match. */
   get isMockActive() {
-    return (globalDispatcher(2) ?? globalDispatcher(1))?.isMockActive;
+    return globalDispatcher(2)?.isMockActive;
   },
   dispatch(options, handler) {
     // The handler's shape decides, because Node 22 with undici 8 installed has both symbols.

@@ -2,24 +2,29 @@ import { parseUrl } from "../../core/parse-url.ts";
 import { sendAroundStalls } from "../../core/store/stalled-connections.ts";
 import type { UpstashRequest, UpstashRequester } from "./read-your-writes-token.ts";
 
+const RESPONSE_ERROR_NAME = /^(Upstash|SyntaxError)/;
+
 /**
  * Sends a request through the client, avoiding connections that have gone silent.
  *
  * @param host - Undefined for a custom requester, which manages its own connections.
  */
-export function requestAroundStalls(
+export async function requestAroundStalls(
   requester: UpstashRequester,
   host: string | undefined,
   request: UpstashRequest,
 ): Promise<unknown> {
-  const send = () => requester.request(request);
+  // Middleware can throw, or return a plain value.
+  const send = async () => requester.request(request);
   if (host === undefined) return send();
-  return sendAroundStalls(host, async (connectionInit) => {
-    const response = await (connectionInit ? withFetchInit(host, connectionInit, send) : send());
-    // The client makes up a response after an abort.
+  const { reply } = await sendAroundStalls(host, request.signal, async (connectionInit) => {
+    const reply = connectionInit ? withFetchInit(host, connectionInit, send) : send();
+    // The client throws for a response such as NOSCRIPT, and makes up a response after an abort.
+    await reply.catch((error) => RESPONSE_ERROR_NAME.test(error?.name) || Promise.reject(error));
     request.signal.throwIfAborted();
-    return response;
+    return { reply };
   });
+  return reply;
 }
 
 /**
