@@ -13,6 +13,7 @@ import {
 import { isFirst } from "../../packages/sdk/first/index.ts";
 import { upstashStore } from "../../packages/sdk/stores/upstash/index.ts";
 import { cronClient } from "../cron/client-helpers.ts";
+import { deliverSteps, range } from "../cron/steps/resume-helpers.ts";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 
 // Tests a token with exactly the permissions in docs/reference/settings.md, applied to the gateway's Redis user.
@@ -173,6 +174,15 @@ onRealEngine("a token with the documented Redis ACL permissions", (f) => {
       await restrict(...documented, ...ofJobs.filter((other) => other !== rule));
       await expect(use(), `without ${rule}`).rejects.toMatchObject({ code: "unauthorized" });
     }
+  });
+
+  it("a resumed job reads its steps in pages with the documented permissions", async () => {
+    const [{ cron, network }, task] = [cronClient(f), { job: f.name(), occurrence: "1" }];
+    await restrict(...documented, ...ofJobs);
+    await deliverSteps(cron, task, range(30));
+    network.clear();
+    expect((await deliverSteps(cron, task, range(30))).ran).toEqual([]);
+    expect(network.requests.length).toBeLessThan(10);
   });
 });
 

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { range } from "../../cron/steps/resume-helpers.ts";
 import { gate } from "../../support/event-order.ts";
 import {
   createStoreForVersion,
@@ -45,6 +46,17 @@ forEachVersionPair("a job whose steps another Holdfast version started", (f, { f
       result: CHARGES,
     });
     expect(after.calls).toMatchObject(remainingCalls(before.calls));
+  });
+
+  it("repeats no step if the versions alternate, each finishing a few more", async () => {
+    const [run, ran] = [{ ...OPTIONS, job: f.name(), attempts: 10 }, [] as number[]];
+    for (const [round, version] of [first, second, first, second, second, first].entries())
+      await cronOf(version).run(run, async (jobRun) => {
+        for (const id of range(3 * (round + 1)))
+          await version.cron.step(jobRun, `charge:${id}`, () => ran.push(id));
+        await decline();
+      });
+    expect(ran).toEqual(range(18));
   });
 
   it("resumes at the step that a shutdown cut short, with the same idempotency key", async () => {

@@ -1,5 +1,5 @@
 import { createLocks } from "../../../packages/sdk/core/index.ts";
-import { createCron, step } from "../../../packages/sdk/cron/index.ts";
+import { createCron, type Run, step } from "../../../packages/sdk/cron/index.ts";
 import { isFirst } from "../../../packages/sdk/first/index.ts";
 import { idempotent } from "../../../packages/sdk/http/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
@@ -44,18 +44,25 @@ export function measureRenewal(): Promise<Usage> {
   });
 }
 
-/** Measures an occurrence's first step, its second, and the second again in a retry. */
+/** Measures an occurrence's first step, its second, and 200 finished steps in a retry. */
 export function measureSteps(): Promise<Record<"first" | "fresh" | "repeated", Usage>> {
   return withMeter(async (env, measureUsage) => {
-    const usages: Usage[] = [];
-    for (const options of [
-      { occurrence: "loads-the-scripts" },
-      { occurrence: "1" },
-      { occurrence: "1", force: true },
-    ])
-      await createCron({ env }).run({ job: "billing", ...options }, async (run) => {
-        for (const name of ["a", "b"]) usages.push(await measureUsage(() => step(run, name, () => 1)));
+    const runSteps = async (run: Run, from: number, to: number) => {
+      for (let id = from; id < to; id++) await step(run, `charge:${id}`, () => 1);
+    };
+    async function measureOccurrence(occurrence: string, stepCount: number) {
+      const usages: Usage[] = [];
+      await createCron({ env }).run({ job: "billing", occurrence }, async (run) => {
+        for (const id of [0, 1]) usages.push(await measureUsage(() => runSteps(run, id, id + 1)));
+        await runSteps(run, 2, stepCount);
       });
-    return { first: usages[2] as Usage, fresh: usages[3] as Usage, repeated: usages[5] as Usage };
+      await createCron({ env }).run({ job: "billing", occurrence, force: true }, async (run) => {
+        usages.push(await measureUsage(() => runSteps(run, 0, stepCount)));
+      });
+      const [first, fresh, repeated] = usages as [Usage, Usage, Usage];
+      return { first, fresh, repeated };
+    }
+    await measureOccurrence("loads-the-scripts", 2);
+    return measureOccurrence("1", 200);
   });
 }

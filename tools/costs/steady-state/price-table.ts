@@ -59,7 +59,7 @@ export function priceTable(prices: Prices): string {
       ),
       callRow("`step`", prices.step.fresh),
       callRow("An occurrence's first step", prices.step.first),
-      callRow("A finished step, in a retry", prices.step.repeated),
+      callRow("200 finished steps, in a retry", prices.step.repeated),
       monthRow("`isFirst` every minute", first.fresh, MINUTE_MS),
       monthRow("Job every minute", eachMinute.run, MINUTE_MS),
       monthRow("Job every five minutes", prices.eachFiveMinutes.run, 5 * MINUTE_MS),
