@@ -34,7 +34,10 @@ const inWorkerd: Start = async (env, backend) => {
   const [forWorkers = ""] = /^import .* "cloudflare:workers";[^`]+/m.exec(page) ?? [];
   write(
     "chat-worker.ts",
-    readFileSync(chatExample("chat.ts"), "utf8").replace(/^const locks = .*/m, forWorkers),
+    readFileSync(chatExample("chat.ts"), "utf8").replace(
+      /^const locks = .*?^const stops = .*?;/ms,
+      forWorkers,
+    ),
   );
   const main = `import * as guide from "./chat-worker.ts";
     import { chatApp } from "../chat-app.ts";
