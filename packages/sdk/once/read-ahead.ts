@@ -26,8 +26,8 @@ export function createReadAhead(list: KeyList, signal: AbortSignal): ReadAhead {
   const wasForgotten = watchForgotten();
 
   async function read(page: ListPage): Promise<void> {
-    // After an error, each key takes its own request, which reports the error if it persists.
-    const reply = await readListedResults(list, page, { signal }).catch(() => undefined);
+    // Retry only briefly. After an error, each key takes its own request, which waits out an outage or reports it.
+    const reply = await readListedResults(list, page, { signal, patienceMs: 0 }).catch(() => undefined);
     for (const [name, stored] of reply?.results ?? []) {
       // A name comes again if another was listed before it in the meantime.
       take(name);

@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import type { FaultyFetch } from "../../../packages/dev/testing/index.ts";
+import { type FaultyFetch, faultyFetch } from "../../../packages/dev/testing/index.ts";
 import { restStore } from "../../../packages/sdk/core/index.ts";
 import { createCron, type Run, step } from "../../../packages/sdk/cron/index.ts";
 import {
@@ -84,6 +84,28 @@ onEveryEngine("a resumed job", (f) => {
     expect(await deliverSteps(cron, task, range(5))).toEqual({ ran: [4], results: [...values, 4] });
   });
 
+  it("returns a placeholder for a result that couldn't be stored", async () => {
+    const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+    const { cron, task } = await finish([0], () => "x".repeat(1_000_001)).finally(() => warn.mockRestore());
+    const { results } = await deliverSteps(cron, task, [0]);
+    expect(() => (results[0] as string).length).toThrow('the step "charge:0"');
+  });
+
+  it("reads any amount of results in order, even if each exceeds a page", async () => {
+    const { cron, network, task } = await finish(range(6), () => "é".repeat(900_000));
+    expect((await deliverSteps(cron, task, range(6))).ran).toEqual([]);
+    expect(countReads(network)).toEqual({ pages: 7, single: 1 });
+  });
+
+  it("sends no list to a store that says it's a cluster", async () => {
+    const [network, task] = [faultyFetch(), newTask()];
+    const cron = createCron({
+      store: { ...restStore({ ...restOptions(f), fetch: network.fetch }), slotOf: () => 0 },
+    });
+    for (const ran of [[0], []]) expect((await deliverSteps(cron, task, [0])).ran).toEqual(ran);
+    expect(network.requests.filter(({ body }) => body?.includes(listKeyOf(task)))).toEqual([]);
+  });
+
   it("repeats no step if its list is lost, and lists the steps again as it replays them", async () => {
     const { cron, network, task } = await finish(range(20));
     await f.gateway.command("DEL", listKeyOf(task));
@@ -93,10 +115,12 @@ onEveryEngine("a resumed job", (f) => {
     expect(countReads(network)).toEqual({ pages: 2, single: 1 });
   });
 
-  it("repeats no step if its pages can't be read", async () => {
+  it("repeats no step, and waits only five seconds, if its pages get no response", async () => {
     const { cron, network, task } = await finish(range(5));
-    network.fail({ action: "drop-request", times: Number.POSITIVE_INFINITY, when: isPage });
+    network.fail({ action: "delay-reply", delayMs: 60_000, times: Number.POSITIVE_INFINITY, when: isPage });
+    const startedAt = Date.now();
     expect(await deliverSteps(cron, task, range(5))).toEqual({ ran: [], results: range(5) });
+    expect(Date.now() - startedAt).toBeLessThan(6000);
   });
 
   it("doesn't replay a listed step's result if it belongs to another job", async () => {
@@ -113,6 +137,17 @@ onEveryEngine("a resumed job", (f) => {
     const forget = (id: number) => once.forget(`${task.job}:1:charge:${id}`);
     await forget(1);
     expect((await deliverSteps(cron, task, range(4), (id) => id === 1 && forget(3))).ran).toEqual([1, 3]);
+  });
+
+  it("repeats a step that the job forgot through another copy of the package", async () => {
+    const { cron, task } = await finish(range(2));
+    await cronClient(f).once.forget(`${task.job}:1:charge:0`);
+    vi.resetModules();
+    const otherCopy = await import("../../../packages/sdk/once/index.ts");
+    const once = otherCopy.createOnce({ store: restStore(restOptions(f)) });
+    expect(
+      (await deliverSteps(cron, task, range(2), () => once.forget(`${task.job}:1:charge:1`))).ran,
+    ).toEqual([0, 1]);
   });
 
   it("rejects with its signal's reason without waiting for a page", async () => {
