@@ -193,8 +193,14 @@ export function comparableTasks(reply: unknown, tasks: readonly Task[]): unknown
   return records ? { ...Object(reply), records: records.map(comparable) } : reply;
 }
 
-/** Skipped deliveries can make a history outlive its job. The server may then derive the last success from the runs. */
+/**
+ * Skipped deliveries can make a history outlive its job. The server may then derive the last success from the runs. Its
+ * `previousRun` may also have left the history, as a withdrawn run does, which only makes the client read that again.
+ */
 export function comparableJobReply(reply: unknown): unknown {
+  const { periodCheck, answer } = Object(reply) as { periodCheck?: object; answer?: unknown };
+  if (answer) return { ...Object(reply), answer: comparableJobReply(answer) };
+  if (periodCheck) return { ...Object(reply), periodCheck: { ...periodCheck, previousRun: null } };
   const { jobs, runs, lastSucceededAt } = Object(reply) as Partial<JobPage & JobHistory>;
   if (jobs) return { ...Object(reply), jobs: jobs.map(comparableJobReply) };
   if (!runs) return reply;

@@ -108,7 +108,7 @@ function recordOutcomeInJob(context: CommandContext, endedRun: EndedRun): void {
   const job = extendJobRetention(context, task.job, endedRun.keepForMs);
   if (state === "succeeded") {
     job.lastSucceededAt = Math.max(job.lastSucceededAt ?? 0, endedAt);
-    job.succeededUntil = Math.max(job.succeededUntil ?? 0, endedRun.countsFor);
+    job.succeededUntil = Math.max(job.succeededUntil ?? 0, endedRun.countsFor) || null;
   } else {
     Object.assign(job, { lastFailedAt: endedAt, lastError: error });
   }

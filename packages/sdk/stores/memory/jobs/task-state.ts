@@ -45,7 +45,7 @@ export interface TaskState {
    * begins.
    */
   previousAt: number | null | undefined;
-  /** Jobs only: the scheduled time, falling back to the latest attempt's start time. */
+  /** Jobs only: the scheduled time, falling back to the latest attempt's start time, or to 0 with `oncePer`. */
   countsFor: number | null;
   /**
    * Jobs only: the longest `keepForMs` of any attempt. A manual run may not know the job's `keepForMs`, and must not

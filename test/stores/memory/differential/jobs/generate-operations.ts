@@ -160,6 +160,7 @@ function generateOptions(random: Random): Options {
     schedule,
     timeZone: schedule && random.pick(["UTC", "Europe/Berlin"]),
     ...(random.chance(0.3) && { missedAfterMs: 600_000 }),
+    ...(schedule && random.chance(0.2) && { oncePer: random.pick(["day", "month"] as const) }),
   };
 }
 
