@@ -1,7 +1,10 @@
 import { afterEach, beforeEach, vi } from "vitest";
-import { type Run, step } from "../../../packages/sdk/cron/index.ts";
+import { type CronRunOptions, createCron, type Run, step } from "../../../packages/sdk/cron/index.ts";
+import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 
-export const MONTHLY = { job: "billing", schedule: "0 2 1 * *", timeZone: "UTC", oncePer: "month" } as const;
+export const WITHOUT_ONCE_PER = { job: "billing", schedule: "0 2 1 * *", timeZone: "UTC" } as const;
+export const MONTHLY = { ...WITHOUT_ONCE_PER, oncePer: "month" } as const;
+export const DAILY = { ...MONTHLY, schedule: "0 2 * * *", oncePer: "day" } as const;
 
 /** Lets `goTo` set the date, which the memory store follows, and silences the wrappers' logs. */
 export function useCalendar(): void {
@@ -29,4 +32,15 @@ export function createBilling(broken?: string) {
     },
   };
   return billing;
+}
+
+/** Creates a billing job on the memory store. `deliver` sets the date, so it needs `useCalendar`. */
+export function setUp(broken?: string) {
+  const store = memoryStore();
+  const [cron, billing] = [createCron({ store }), createBilling(broken)];
+  function deliver(time: string, options: CronRunOptions, work: (run: Run) => unknown = billing.work) {
+    goTo(time);
+    return cron.run({ throwOnFailure: false, ...options }, work);
+  }
+  return { store, cron, billing, deliver };
 }

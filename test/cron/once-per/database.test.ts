@@ -1,14 +1,17 @@
-import { afterEach, expect, it, vi } from "vitest";
-import { createCron } from "../../../packages/sdk/cron/index.ts";
+import { afterEach, describe, expect, it, vi } from "vitest";
+import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
+import { type Cron, createCron, createCronOver, storeCommands } from "../../../packages/sdk/cron/index.ts";
 import { DAY_MS, HOUR_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
-import { onEveryEngine } from "../../support/fixture.ts";
+import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { cronClient, startRun } from "../client-helpers.ts";
 import { createBilling } from "./billing.ts";
 
 afterEach(() => void vi.restoreAllMocks());
 
 onEveryEngine("oncePer", (f) => {
+  const redisStore = () => restStore({ url: f.gateway.url, token: TOKEN });
+
   /** A delivery for this hour of an earlier day, under a schedule that's due then. */
   function deliveryAt(job: string, hour: number, daysAgo = 1) {
     const occurrence = new Date((Math.floor(Date.now() / DAY_MS) - daysAgo) * DAY_MS + hour * HOUR_MS);
@@ -35,6 +38,20 @@ onEveryEngine("oncePer", (f) => {
     expect(history.filter(({ state }) => state !== "skipped")).toHaveLength(hasRun ? 2 : 1);
   });
 
+  it("runs once if schedules race on a store that ignores the option, as an older Durable Object does", async () => {
+    const [job, work, store] = [f.name(), vi.fn(), redisStore()];
+    const commands = storeCommands(store);
+    const cron = createCronOver({
+      locks: createLocks({ store }),
+      commands: {
+        ...commands,
+        begin: ({ oncePer: _, ...request }, options) => commands.begin(request, options),
+      },
+    });
+    await Promise.all([2, 4, 6].map((hour) => cron.run(deliveryAt(job, hour), work)));
+    expect(work).toHaveBeenCalledOnce();
+  });
+
   it("runs once if two schedules both waited for an extra run", async () => {
     const [job, billing, { cron }] = [f.name(), createBilling(), cronClient(f)];
     await cron.run(deliveryAt(job, 2, 2), () => {});
@@ -50,12 +67,82 @@ onEveryEngine("oncePer", (f) => {
     expect(billing.charged()).toBe("abc");
   });
 
-  it("costs a run one more request", async () => {
-    const [job, { cron }] = [f.name(), cronClient(f)];
-    for (const daysAgo of [3, 2]) await cron.run(deliveryAt(job, 2, daysAgo), () => {});
+  it("costs a run one more request, even the job's first, and its duplicate two in all", async () => {
+    const job = f.name();
+    // This loads the scripts.
+    await cronClient(f).cron.run(deliveryAt(f.name(), 2), () => {});
+    const { cron } = cronClient(f);
     const fetchSpy = vi.spyOn(globalThis, "fetch");
-    await cronClient(f).cron.run(deliveryAt(job, 2), () => {});
-    expect(fetchSpy).toHaveBeenCalledTimes(3);
+    const countRequests = async (daysAgo: number) => {
+      fetchSpy.mockClear();
+      await cron.run(deliveryAt(job, 2, daysAgo), () => {});
+      return fetchSpy.mock.calls.length;
+    };
+    // The first run also adds the job to the job list.
+    expect([await countRequests(2), await countRequests(1), await countRequests(1)]).toEqual([4, 3, 2]);
+  });
+
+  it("runs once if a retry after a withdrawn start races another schedule", async () => {
+    const [job, work, { cron }, store] = [f.name(), vi.fn(), cronClient(f), redisStore()];
+    const deliver = (afterReply: (count: number) => unknown, signal = new AbortController().signal) => {
+      let count = 0;
+      const run: typeof store.run = async (...args) => {
+        const reply = await store.run(...args);
+        await afterReply(++count);
+        return reply;
+      };
+      return createCron({ store: { ...store, run } }).run({ ...deliveryAt(job, 2), signal }, work);
+    };
+    await cron.run(deliveryAt(job, 2, 2), () => {});
+    // The first request reads the history, and the second starts the attempt.
+    const shutdown = new AbortController();
+    await expect(deliver((count) => count === 2 && shutdown.abort(), shutdown.signal)).rejects.toThrow();
+    await vi.waitFor(async () =>
+      expect(await cron.look(job, deliveryAt(job, 2).occurrence)).toMatchObject({ state: "idle" }),
+    );
+    await deliver((count) => count === 1 && cron.run(deliveryAt(job, 3), work));
+    expect(work).toHaveBeenCalledOnce();
+  });
+
+  describe.each([
+    ["Redis", redisStore],
+    ["the memory store", () => memoryStore()],
+  ])("a call that omits the option, on %s,", (_, connect) => {
+    const setUp = (store = connect()) => ({
+      job: f.name(),
+      store,
+      cron: createCron({ store }),
+      work: vi.fn(),
+    });
+    const readJob = async (cron: Cron, job: string) => (await cron.status({ prefix: job })).jobs[0];
+
+    it("is refused for another time, even if it's then forced, and leaves the schedule unchanged", async () => {
+      const { job, cron, work } = setUp();
+      const { occurrence } = await cron.run(deliveryAt(job, 2), () => {});
+      const { oncePer: _, ...moved } = { ...deliveryAt(job, 6), timeZone: "Europe/Lisbon" };
+      for (const force of [false, false, true])
+        await expect(cron.run({ ...moved, force }, work)).rejects.toThrow(`occurrence: "${occurrence}"`);
+      expect(work).not.toHaveBeenCalled();
+      expect(await cron.history(job)).toHaveLength(1);
+      await vi.waitFor(async () =>
+        expect(await readJob(cron, job)).toMatchObject({ schedule: "0 2 * * *", timeZone: "UTC" }),
+      );
+    });
+
+    it("runs a success that an operator reopened", async () => {
+      const { job, store, cron, work } = setUp();
+      const { occurrence } = await cron.run(deliveryAt(job, 2), () => {});
+      await storeCommands(store).reopen?.({ job, occurrence, force: true }, {});
+      expect(await cron.run({ job, occurrence }, work)).toMatchObject({ outcome: "ran" });
+    });
+
+    it("covers no due time by succeeding as an extra run", async () => {
+      const { job, store, cron, work } = setUp();
+      await cron.run(deliveryAt(job, 2, 3), work);
+      await cron.run({ job, occurrence: "extra run: test" }, work);
+      const { succeededUntil } = await storeCommands(store).history({ job, limit: 1 }, {});
+      expect(succeededUntil).toBe(+deliveryAt(job, 2, 3).occurrence);
+    });
   });
 
   it.each([
