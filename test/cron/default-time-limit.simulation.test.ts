@@ -78,11 +78,11 @@ describe("the default time limit", () => {
       new Promise((resolve) => signal.addEventListener("abort", resolve)).then(() => {
         heldMs = Date.now() - startedAt;
       });
-    const call = start(work);
+    const call = start(work).catch((error: unknown) => error);
     // Signature checks use real I/O, which fake timers don't wait for.
     await vi.waitFor(() => expect(vi.getTimerCount()).toBeGreaterThan(0));
     await vi.advanceTimersByTimeAsync(DAY_MS + HOUR_MS);
-    await call;
+    expect(await call).toMatchObject({ code: "lost", reason: "max-hold" });
     return Math.round(heldMs / HOUR_MS);
   }
 
