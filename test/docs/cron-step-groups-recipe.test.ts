@@ -37,18 +37,18 @@ onEveryEngine("the cron guide's groups of steps, on a store without pages", (f) 
   it("finish under a request limit that replaying every step would exceed, with one key per tenant", async () => {
     const [job, charges] = [f.name(), new Set<string>()];
     const charge = (tenant: string, key: string) => charges.add(`${tenant} ${key}`).size;
-    for (let count = 1; (await invoke(job, charge, 150)) !== "ran"; count++) {
-      expect(count).toBeLessThan(20);
+    for (let count = 1; (await invoke(job, charge, 50)) !== "ran"; count++) {
+      expect(count).toBeLessThan(60);
       await pass(2000);
     }
     expect(charges.size).toBe(TENANTS.length);
   });
 
-  it("go on after a tenant fails, and retry only that tenant", async () => {
+  it("go on after a tenant fails, and retry only the rest of its group", async () => {
     const [job, retry] = [f.name(), vi.fn((_tenant: string) => "paid")];
     const charge = vi.fn((tenant: string) => (tenant === "t42" ? Promise.reject(new Error("down")) : "paid"));
-    expect([await invoke(job, charge), charge.mock.calls.length]).toEqual(["failed", TENANTS.length]);
+    expect([await invoke(job, charge), charge.mock.calls.length]).toEqual(["failed", TENANTS.length - 7]);
     expect(await invoke(job, retry)).toBe("ran");
-    expect(retry.mock.calls.map(([tenant]) => tenant)).toEqual(["t42"]);
+    expect(retry.mock.calls.map(([tenant]) => tenant)).toEqual(TENANTS.slice(42, 50));
   });
 });

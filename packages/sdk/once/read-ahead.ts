@@ -15,6 +15,8 @@ export type ReadAhead = <T>(name: string) => Promise<OnceOutcome<T> | undefined>
 const MAX_UNUSED_SIZE = 4_000_000;
 /** Counts for a result's name and objects. */
 const SIZE_PER_RESULT = 200;
+/** Two tries at the default timeout. */
+const PAGE_BUDGET_MS = 10_000;
 
 /** Reads a list's results in pages, as they're needed, and hands out each one once. */
 export function createReadAhead(list: KeyList, signal: AbortSignal): ReadAhead {
@@ -26,8 +28,10 @@ export function createReadAhead(list: KeyList, signal: AbortSignal): ReadAhead {
   const wasForgotten = watchForgotten();
 
   async function read(page: ListPage): Promise<void> {
-    // Retry only briefly. After an error, each key takes its own request, which waits out an outage or reports it.
-    const reply = await readListedResults(list, page, { signal, patienceMs: 0 }).catch(() => undefined);
+    // After an error, each key takes its own request, which waits out an outage or reports it.
+    const reply = await readListedResults(list, page, { signal, budgetMs: PAGE_BUDGET_MS }).catch(
+      () => undefined,
+    );
     for (const [name, stored] of reply?.results ?? []) {
       // A name comes again if another was listed before it in the meantime.
       take(name);

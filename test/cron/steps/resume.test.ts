@@ -115,12 +115,19 @@ onEveryEngine("a resumed job", (f) => {
     expect(countReads(network)).toEqual({ pages: 2, single: 1 });
   });
 
-  it("repeats no step, and waits only five seconds, if its pages get no response", async () => {
+  it("repeats no step, and waits only ten seconds, if its pages get no response", async () => {
     const { cron, network, task } = await finish(range(5));
     network.fail({ action: "delay-reply", delayMs: 60_000, times: Number.POSITIVE_INFINITY, when: isPage });
     const startedAt = Date.now();
     expect(await deliverSteps(cron, task, range(5))).toEqual({ ran: [], results: range(5) });
-    expect(Date.now() - startedAt).toBeLessThan(6000);
+    expect(Date.now() - startedAt).toBeLessThan(11_000);
+  });
+
+  it("reads a page whose reply takes four seconds", async () => {
+    const { cron, network, task } = await finish(range(5));
+    network.fail({ action: "delay-reply", delayMs: 4000, times: Number.POSITIVE_INFINITY, when: isPage });
+    await deliverSteps(cron, task, range(5));
+    expect(countReads(network)).toEqual({ pages: 2, single: 1 });
   });
 
   it("doesn't replay a listed step's result if it belongs to another job", async () => {
