@@ -124,6 +124,9 @@ function checkLength({ length, maxLength }: EncoderState, addedLength: number): 
 }
 
 function recordType(encoderState: EncoderState, type: string): void {
+  // A property's name is counted after its value, and copying a huge one could exhaust the heap.
+  if (encoderState.path.some((key) => String(key).length > MAX_TYPES_LENGTH))
+    throw new Error("it has a property name that's too long");
   const typeEntry = JSON.stringify([encoderState.path, type]);
   encoderState.typeEntries.push(typeEntry);
   encoderState.typesLength += typeEntry.length + 1;
