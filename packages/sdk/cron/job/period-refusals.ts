@@ -70,20 +70,33 @@ export function omittedOncePerError(
   return refuse(
     delivery,
     `it has oncePer, and ${JSON.stringify(occurrence)} isn't that ${oncePer}'s run. To run or finish that ${oncePer}, ` +
-      `call cron.run with occurrence: ${JSON.stringify(periodOccurrence)}. To repeat all of its work, name an extra ` +
-      `run, such as "extra run: reason". If the job no longer runs once per ${oncePer}, call cron.remove, which lets ` +
+      `call cron.run with occurrence: ${JSON.stringify(periodOccurrence)}. ${KEEP_OPTIONS} To repeat all of its work, ` +
+      `name an extra run, such as "extra run: reason". If the job no longer runs once per ${oncePer}, call cron.remove, which lets ` +
       `the current ${oncePer} run again.`,
   );
 }
 
 /** As an ID, a date would count for the period in which it arrives. */
-export function rejectDate({ oncePer, dueTimeIn, runsIn }: JobPeriods, occurrence: string): void {
+export function rejectDate(periods: JobPeriods, occurrence: string): void {
   if (!/^\d{4}-\d\d(-\d\d)?$/.test(occurrence)) return;
-  const [time, period] = [Date.parse(occurrence), periodOf(oncePer, occurrence)];
-  const dueAt = Number.isNaN(time) ? undefined : dueTimeIn(period, time);
-  const periodOccurrence = runsIn(period).runs[0]?.occurrence ?? (dueAt && occurrenceAt(dueAt).id);
   throw invalid(
-    `the job has oncePer, so its occurrence can't be a date, such as ${occurrence}. For that ${oncePer}, call cron.run ` +
-      (periodOccurrence ? `with occurrence: ${JSON.stringify(periodOccurrence)}.` : "with its due time."),
+    `the job has oncePer, so its occurrence can't be a date, such as ${occurrence}. ` +
+      adviseOccurrence(periods, periodOf(periods.oncePer, occurrence), Date.parse(occurrence)),
   );
+}
+
+/** A recovery belongs to the due time before it, but an operator who forces a time means that time's own period. */
+export function forcedOtherPeriodError(periods: JobPeriods, occurrence: string): HoldfastError {
+  const time = Date.parse(occurrence);
+  return invalid(
+    `force needs an occurrence that's recorded or scheduled, but ${occurrence} comes before its ${periods.oncePer}'s due time. ` +
+      adviseOccurrence(periods, periods.periodAt(time), time),
+  );
+}
+
+function adviseOccurrence({ oncePer, dueTimeIn, runsIn }: JobPeriods, period: number, time: number): string {
+  const dueAt = Number.isNaN(time) ? undefined : dueTimeIn(period, time);
+  const occurrence = runsIn(period).runs[0]?.occurrence ?? (dueAt && occurrenceAt(dueAt).id);
+  const argument = occurrence ? `occurrence: ${JSON.stringify(occurrence)}` : "its due time";
+  return `For that ${oncePer}, call cron.run with ${argument}. ${KEEP_OPTIONS}`;
 }
