@@ -22,6 +22,10 @@ describe.each<[string, (name: string) => Promise<unknown>]>([
     ["secret:null", "null"],
     ["secret/null/1", "null"],
     ["secret-[object Promise]-1", "[object …]"],
+    ["secret:NaN", "NaN"],
+    ["NaN:secret", "NaN"],
+    ["secret:Invalid Date:1", "Invalid Date"],
+    ["secret:", ":<empty>"],
   ])("rejects %s, without repeating the rest of it", async (name, word) => {
     const error = await use(name).catch((thrown) => thrown);
     expect(error).toMatchObject({ code: "invalid-argument", message: expect.stringContaining(`"${word}"`) });
@@ -36,6 +40,11 @@ describe.each<[string, (name: string) => Promise<unknown>]>([
     "mail:john.null@example.com",
     "post:undefined behavior",
     "x-NaN-y",
+    "city:NaNjing",
+    "crawl:wiki/NaN",
+    "error:Invalid Date of birth",
+    "ip:2001:db8::",
+    "sync:ann:",
   ])("accepts %s", async (name) => {
     await expect(use(name)).resolves.toBeDefined();
   });
