@@ -121,23 +121,25 @@ it.each(["Cloudflare", "Vercel"] as const)(
   },
 );
 
-it("cloudflareCron sends a trigger that matches no job only to the jobs with oncePer", async () => {
+it("cloudflareCron sends a trigger that matches no job to the jobs with oncePer, and fails if there are others", async () => {
   const [billing, report] = [createBilling("b"), vi.fn()];
+  const [store, billingJob] = [
+    memoryStore(),
+    { schedule: MAIN, oncePer: "month", run: billing.work } as const,
+  ];
   const scheduled = platforms.cloudflareCron(
-    {
-      billing: { schedule: MAIN, oncePer: "month", run: billing.work },
-      report: { schedule: "0 0 * * *", run: report },
-    },
-    { store: memoryStore() },
+    { billing: billingJob, report: { schedule: "0 0 * * *", run: report } },
+    { store },
   );
   goTo("2031-03-01T02:00Z");
   await expect(invoke(scheduled, MAIN)).rejects.toThrow("the provider is down");
   billing.broken = undefined;
   goTo("2031-03-01T03:00Z");
-  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
-  await invoke(scheduled, RECOVERY);
-  expect(warn).toHaveBeenCalledWith(expect.stringContaining(RECOVERY));
+  // The trigger could be the report's.
+  await expect(invoke(scheduled, RECOVERY)).rejects.toThrow(RECOVERY);
   expect([billing.charged(), report.mock.calls]).toEqual(["abc", []]);
+  await invoke(platforms.cloudflareCron({ billing: billingJob }, { store }), RECOVERY);
+  expect(billing.charged()).toBe("abc");
 });
 
 it("rejects and records a recovery from another source", async () => {
