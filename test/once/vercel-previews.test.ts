@@ -1,5 +1,7 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
+import { createCron } from "../../packages/sdk/cron/index.ts";
+import { withQStash } from "../../packages/sdk/cron/platforms/index.ts";
 import { isFirst } from "../../packages/sdk/first/index.ts";
 import { type CreateOnceOptions, createOnce } from "../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
@@ -9,7 +11,7 @@ type Options = Pick<CreateOnceOptions, "store" | "env" | "namespace">;
 
 const REJECTION = { code: "invalid-argument", message: expect.stringContaining("HOLDFAST_NAMESPACE") };
 
-afterEach(() => void vi.unstubAllEnvs());
+afterEach(() => void vi.unstubAllEnvs().restoreAllMocks());
 
 onEveryEngine("on a Vercel preview", (f) => {
   const database = () => ({ UPSTASH_REDIS_REST_URL: f.gateway.url, UPSTASH_REDIS_REST_TOKEN: TOKEN });
@@ -23,6 +25,11 @@ onEveryEngine("on a Vercel preview", (f) => {
     ["once.peek", (options) => createOnce(options).peek.bind(null, f.name())],
     ["once.forget", (options) => createOnce(options).forget.bind(null, f.name())],
     ["isFirst", (options) => () => isFirst(f.name(), { ...options, forMs: 1000 })],
+    [
+      "cron.run",
+      (options) => createCron(options).run.bind(null, { job: f.name(), occurrence: "1" }, vi.fn()),
+    ],
+    ["cron.remove", (options) => createCron(options).remove.bind(null, f.name())],
   ])("%s", (_, prepare) => {
     it("rejects without a namespace when it's called, but not when its client is created", async () => {
       deploy();
@@ -51,5 +58,36 @@ onEveryEngine("on a Vercel preview", (f) => {
       deploy(variables);
       await expect(prepare(options())()).resolves.toBeDefined();
     });
+  });
+
+  it("a client without a namespace can read any job, and run and remove only the preview's own", async () => {
+    deploy({ VERCEL_TARGET_ENV: "staging" });
+    const [cron, job] = [createCron(), `${f.name()}@staging/main`];
+    expect(await cron.history(f.name())).toEqual([]);
+    await expect(
+      cron.run({ job: `${f.name()}@preview/main`, occurrence: "1" }, vi.fn()),
+    ).rejects.toMatchObject(REJECTION);
+    expect(await cron.run({ job, occurrence: "1" }, vi.fn())).toMatchObject({ outcome: "ran" });
+    expect(await cron.remove(job)).toBe(true);
+  });
+
+  it.each([
+    [500, { oncePer: "day", schedule: "0 2 * * *", timeZone: "UTC", missedAfterMs: 86_400_000 }, {}],
+    [
+      200,
+      { oncePer: "day", schedule: "0 2 * * *", timeZone: "UTC", missedAfterMs: 86_400_000 },
+      { HOLDFAST_NAMESPACE: "preview" },
+    ],
+    [200, {}, {}],
+  ] as const)("withQStash responds with %i given %j and %j", async (status, options, variables) => {
+    deploy({ CRON_SECRET: "0123456789abcdef", ...variables });
+    for (const level of ["info", "error"] as const) vi.spyOn(console, level).mockImplementation(() => {});
+    const [handler, headers] = [
+      vi.fn(),
+      { authorization: "Bearer 0123456789abcdef", "upstash-message-id": "msg_1" },
+    ];
+    const route = withQStash(f.name(), handler, { overlap: "queue", ...options });
+    const response = await route(new Request("https://app.example/", { method: "POST", headers }));
+    expect([response.status, handler.mock.calls.length]).toEqual([status, status === 200 ? 1 : 0]);
   });
 });

@@ -86,7 +86,7 @@ onEveryEngine("withQStash", (f) => {
     expect(counts).toEqual({ runs: 4, peakConcurrency: 1 });
   });
 
-  it.each([302, 400, 404, 429, 500])(
+  it.each([304, 400, 404, 429, 500])(
     "runs the handler again on redelivery if it returned status %i",
     async (status) => {
       const handler = vi.fn().mockReturnValueOnce(new Response(null, { status }));
@@ -103,13 +103,35 @@ onEveryEngine("withQStash", (f) => {
   it.each([
     ["an error", new Error("no email")],
     ["Next's notFound()", Object.assign(new Error(), { digest: "NEXT_HTTP_ERROR_FALLBACK;404" })],
-    ["Next's redirect()", Object.assign(new Error(), { digest: "NEXT_REDIRECT;replace;/login;307;" })],
     ["a 404 response", new Response(null, { status: 404 })],
   ])("rethrows %s from the handler and runs the handler again on redelivery", async (_, thrown) => {
     const handler = vi.fn().mockRejectedValueOnce(thrown);
     const route = withQStash("report", handler, QUEUE);
     await expect(route(await signedRequest("a"))).rejects.toBe(thrown);
     expect([await send(route, "a"), handler.mock.calls.length]).toEqual([200, 2]);
+  });
+
+  const nextRedirect = Object.assign(new Error(), { digest: "NEXT_REDIRECT;replace;/login;307;" });
+  const setRedirect = (c: Context) => Object.assign(c, { res: c.redirect("/login") });
+  it.each<[string, (c: Context) => unknown]>([
+    ["returns a redirect", (c) => c.redirect("/login", 303)],
+    ["throws a redirect", () => Promise.reject(Response.redirect(ROUTE_URL, 308))],
+    ["calls Next's redirect()", () => Promise.reject(nextRedirect)],
+    ["sets c.res to a redirect", (c) => void setRedirect(c)],
+    [
+      "sets c.res to a redirect and returns a 404",
+      (c) => setRedirect(c) && new Response(null, { status: 404 }),
+    ],
+    ["sets c.res to a redirect and throws one", (c) => setRedirect(c) && Promise.reject(nextRedirect)],
+  ])("responds with 500, and runs the handler again on redelivery, if it %s", async (_, redirect) => {
+    const handler = vi.fn<(c: Context) => unknown>().mockImplementationOnce(redirect);
+    const app = new Hono().post("*", withQStash<Context>("report", handler, QUEUE));
+    const response = await app.request(await signedRequest("a"));
+    expect([response.status, response.headers.get("location")]).toEqual([500, null]);
+    expect(await response.json()).toMatchObject({ outcome: "failed" });
+    expect([(await app.request(await signedRequest("a"))).status, handler.mock.calls.length]).toEqual([
+      200, 2,
+    ]);
   });
 
   it("makes one attempt per delivery and stops running the handler at the attempts limit", async () => {

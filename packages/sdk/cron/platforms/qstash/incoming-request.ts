@@ -21,6 +21,8 @@ export interface IncomingRequest {
   readBody(): Promise<ArrayBuffer>;
   /** Returns the response in Hono's `c.res`, if the handler or a later middleware has set it. */
   readResponse?(): unknown;
+  /** Once `c.res` is set, Hono ignores a returned response. */
+  replaceResponse?(response: Response): void;
 }
 
 /** @throws HoldfastError `invalid-argument` unless the first argument is a `Request` or Hono's context. */
@@ -39,13 +41,19 @@ export function readIncomingRequest([requestOrContext, env, ctx]: readonly unkno
     );
   // Hono caches a body that a middleware has already read.
   const readBody = () => (req.raw.bodyUsed ? req.arrayBuffer() : copyBody(req.raw));
-  const c = requestOrContext as { readonly finalized?: boolean; readonly res?: unknown };
+  const c = requestOrContext as { readonly finalized?: boolean; res?: unknown };
   const readResponse = () => (c.finalized ? c.res : undefined);
   return {
     request: req.raw,
     worker: findHonoWorkerContext(requestOrContext as object),
     readBody,
     readResponse,
+    replaceResponse(response) {
+      if (!c.finalized) return;
+      // Otherwise, Hono would copy the old headers.
+      c.res = undefined;
+      c.res = response;
+    },
   };
 }
 
