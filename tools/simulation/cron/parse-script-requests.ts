@@ -15,13 +15,13 @@ export interface TaskRequest {
 }
 
 /** Each script's argument count. Scripts that include lock keys are distinguished by their key count. */
-const BEGIN_ARG_COUNT = 19;
+const BEGIN_ARG_COUNT = 20;
 const FINISH_ARG_COUNT = 10;
 const BEGIN_ONCE_ARG_COUNT = 9;
 const FINISH_ONCE_ARG_COUNT = 10;
 const ACQUIRE_AND_BEGIN_ARG_COUNT = 11;
 const FINISH_AND_RELEASE_ARG_COUNT = 12;
-const ACQUIRE_AND_BEGIN_JOB_ARG_COUNT = 25;
+const ACQUIRE_AND_BEGIN_JOB_ARG_COUNT = 26;
 const FINISH_AND_RELEASE_JOB_ARG_COUNT = 13;
 const WITHDRAW_JOB_START_ARG_COUNT = 8;
 const WITHDRAW_START_ARG_COUNT = 6;
