@@ -55,6 +55,24 @@ describe("a call that omits the job's oncePer", () => {
     expect(billing.charged()).toBe("abc");
   });
 
+  it("is told to pass the job's options, without which its run would expire early", async () => {
+    const { deliver } = setUp();
+    await deliver(FEBRUARY, MONTHLY);
+    await expect(deliver(MARCH, manual("msg_1"))).rejects.toThrow(
+      `occurrence: "${MARCH}". Pass the job's other options too, including oncePer and its schedule.`,
+    );
+  });
+
+  it("leaves no run for force to repeat the month under, once it's refused", async () => {
+    const { billing, deliver } = setUp();
+    await deliver(FEBRUARY, MONTHLY, () => {});
+    await deliver(MARCH, WITHOUT_ONCE_PER);
+    const time = "2031-03-01T06:00:00Z";
+    await expect(deliver(time, manual(time))).rejects.toThrow("it has oncePer");
+    expect(await deliver(time, { ...MONTHLY, ...manual(time, true) })).toMatchObject({ occurrence: MARCH });
+    expect(billing.charged()).toBe("abc");
+  });
+
   it("is refused for a stored due time whose period ran under the earlier schedule", async () => {
     const { billing, deliver } = setUp();
     await deliver(FEBRUARY, MONTHLY);
