@@ -24,8 +24,8 @@ const scheduleOf = ({ hour, offset }: Trigger) => ({ schedule: `0 ${hour} * * *`
 
 interface ModelRun {
   readonly time: number;
-  /** Its day in the time zone that it ran in. */
-  ownDay: number;
+  /** Known if an attempt had `oncePer`, or the run's schedule is still the stored one. */
+  ownDay: number | undefined;
   hadOncePer: boolean;
   isDone: boolean;
 }
@@ -35,6 +35,7 @@ function daysOf({ time, ownDay }: ModelRun, trigger: Trigger): number[] {
   const day = dayAt(time, trigger);
   if (day === ownDay || dueOn(day, trigger) === time) return [day];
   const nearestDueDay = Math.round((time - dueOn(0, trigger)) / DAY_MS);
+  if (ownDay === undefined) return [...new Set([day, nearestDueDay])];
   return nearestDueDay === ownDay ? [ownDay] : [ownDay, day];
 }
 
@@ -109,6 +110,8 @@ async function checkHistory(events: Events): Promise<void> {
       if (!runs.includes(run)) runs.push(run);
       if (options.oncePer && !run.hadOncePer) Object.assign(run, { ownDay: day, hadOncePer: true });
       run.isDone = !fails;
+      if (dueOn(0, by) !== dueOn(0, stored) || by.offset !== stored.offset)
+        for (const each of runs) if (!each.hadOncePer) each.ownDay = undefined;
       stored = by;
     }
   }

@@ -64,10 +64,17 @@ function checkStart(
   const isListed = history.runs.some((each) => each.occurrence === occurrence && hasStarted(each));
   if (hasEnded && !isListed) return undefined;
 
-  const { dueAt } = findDueTime(run, schedule, { job, timeZone: schedule.timeZone }, now);
+  const { dueAt, recovery } = findDueTime(run, schedule, { job, timeZone: schedule.timeZone }, now);
   // Overruling an unclear run takes the job's own options, because some callers always pass `force`.
   const force = run.force && !periods.runsIn(periods.periodAt(dueAt)).isUnclear;
-  const resolved = resolvePeriod(periods, { job, occurrence, dueAt, force, isExplicit: true });
+  const resolved = resolvePeriod(periods, {
+    job,
+    occurrence,
+    dueAt,
+    force,
+    isExplicit: true,
+    ...(force && recovery && { recovery }),
+  });
   if (resolved.occurrence.id === occurrence) return undefined;
   throw omittedOncePerError({ job, oncePer, date: resolved.date }, occurrence, resolved.occurrence.id);
 }
