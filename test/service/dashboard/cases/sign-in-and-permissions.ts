@@ -8,7 +8,7 @@ test("signing in with an invalid API key shows an error and doesn't store the ke
   page,
 }) => {
   await visit.signIn({ key: "hf_not-a-key-of-this-service" });
-  await page.getByText("This API key isn't valid for this service.").waitFor();
+  await page.getByText("This API key or token isn't valid for this service.").waitFor();
   expect(await page.evaluate(() => sessionStorage.length + localStorage.length)).toBe(0);
 });
 
@@ -66,7 +66,7 @@ test("the user is signed out if the service rejects the API key with a 401", asy
   const { json } = await scene.call("GET", "/v1/me", undefined, "hf_revoked-meanwhile-by-somebody");
   await page.route("**/v1/overview*", (route) => route.fulfill({ status: 401, json }));
   await page.getByRole("link", { name: "Overview" }).click();
-  await page.getByText("Your API key has expired or been revoked.").waitFor();
+  await page.getByText("Your API key or token has expired or been revoked.").waitFor();
   expect(await page.evaluate(() => sessionStorage.length)).toBe(0);
 });
 

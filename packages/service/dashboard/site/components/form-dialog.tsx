@@ -62,6 +62,8 @@ export function FormDialog(props: FormDialogProps) {
   useLayoutEffect(() => {
     const element = dialogRef.current;
     element?.showModal();
+    // Focusing Cancel scrolls a tall dialog past its explanation.
+    element?.scrollTo(0, 0);
     return () => element?.close();
   }, []);
   return (

@@ -55,6 +55,10 @@ export function formatDate(timestamp: number): string {
   return dateFormat.format(timestamp);
 }
 
+export function formatDateAndTime(timestamp: number): string {
+  return `${formatDate(timestamp)}, ${timeFormat.format(timestamp)}`;
+}
+
 export function pluralize(count: number, singular: string, pluralForm = `${singular}s`): string {
   return `${formatCount(count)} ${count === 1 ? singular : pluralForm}`;
 }

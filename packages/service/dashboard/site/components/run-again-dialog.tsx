@@ -95,7 +95,10 @@ export function RunAgainDialog({ session, runs: initialRuns, onClose }: RunAgain
         ))}
       </ul>
       {force && !hasRerunResults && (
-        <p>This occurrence already succeeded, so the job will run a second time.</p>
+        <p>
+          This occurrence already succeeded, so the job will run a second time. If it has steps, the finished
+          ones are skipped while their results are stored. To repeat them, start a run with a new occurrence.
+        </p>
       )}
       {!hasRerunResults && (
         <p>This doesn't start a run. It resets the attempt count so the job can run on its next delivery.</p>

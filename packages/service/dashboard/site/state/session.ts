@@ -17,6 +17,8 @@ export interface Session {
   readonly tenant: string;
   readonly canRead: boolean;
   readonly canAdminister: boolean;
+  /** When the JWT expires. Undefined for an API key, whose expiry the page doesn't know. */
+  readonly tokenExpiresAt: number | undefined;
 }
 
 export const session: Signal<Session | null> = signal(null);
@@ -33,7 +35,7 @@ export async function signIn(credentials: Credentials): Promise<void> {
 }
 
 const SIGN_IN_ERROR_MESSAGES: Readonly<Record<string, string>> = {
-  401: "This API key isn't valid for this service. It may be mistyped, expired, or revoked.",
+  401: "This API key or token isn't valid for this service. It may be mistyped, expired, or revoked.",
   429: "Too many requests with this key. Wait a moment, then try again.",
   unreachable: "The service isn't responding. Check your connection, then try again.",
 };
@@ -41,7 +43,7 @@ const SIGN_IN_ERROR_MESSAGES: Readonly<Record<string, string>> = {
 async function createSession(credentials: Credentials): Promise<Session> {
   const api = new Api(credentials, () => {
     if (session.value?.api === api)
-      signOut("Your API key has expired or been revoked. Sign in with another key.");
+      signOut("Your API key or token has expired or been revoked. Sign in with another one.");
   });
   const me = await api.get<Me>("/v1/me").catch((error: ApiError) => {
     error.message =
@@ -54,7 +56,14 @@ async function createSession(credentials: Credentials): Promise<Session> {
     tenant: me.tenant ?? "",
     canRead: me.scopes.includes("locks:read"),
     canAdminister: me.scopes.includes("locks:admin"),
+    tokenExpiresAt: me.via === "jwt" ? readExpiry(credentials.key) : undefined,
   };
+}
+
+/** The service has just verified the token, so it's well formed and has an `exp` claim. */
+function readExpiry(jwt: string): number {
+  const [, payload = ""] = jwt.split(".");
+  return JSON.parse(atob(payload.replaceAll("-", "+").replaceAll("_", "/"))).exp * 1000;
 }
 
 /** @param shouldUpdateUrl - Whether the session's tenant replaces the one in the URL, which otherwise takes precedence. */

@@ -1,8 +1,9 @@
 import { useSignal } from "@preact/signals";
+import { useLayoutEffect } from "preact/hooks";
 import type { CreatedKey, KeyInfo } from "../../../protocol/index.ts";
 import { now } from "../api/server-clock.ts";
 import { CreateKeyDialog, KeyCreatedDialog, RevokeDialog } from "../components/api-key-dialogs.tsx";
-import { formatDate, formatDuration, pluralize } from "../components/formatters.ts";
+import { formatDate, formatDateAndTime, formatDuration, pluralize } from "../components/formatters.ts";
 import { Pager, SearchField, usePagination } from "../components/list-controls.tsx";
 import { TenantLabel } from "../components/tenant-label.tsx";
 import { RelativeTime } from "../components/time-and-lock-labels.tsx";
@@ -34,6 +35,11 @@ export function ApiKeysView({ session }: { session: Session }) {
     pollIntervalMs: 30_000,
     minIntervalMs: 0,
   });
+  // Revoking a page's last key leaves nothing to show there.
+  const isPastLastPage = pagination.before > 0 && keysQuery.data.value?.keys.length === 0;
+  useLayoutEffect(() => {
+    if (isPastLastPage) pagination.goToPreviousPage();
+  }, [isPastLastPage]);
   const closeDialog = () => (dialogState.value = null);
   return (
     <>
@@ -192,7 +198,7 @@ function describeLimits({ maxTtlMs, rateLimit, expiresAt }: KeyInfo): string {
     ...(rateLimit === undefined
       ? []
       : [`${rateLimit.requests} requests / ${formatDuration(rateLimit.windowMs)}`]),
-    ...(expiresAt === undefined ? [] : [`expires ${formatDate(expiresAt)}`]),
+    ...(expiresAt === undefined ? [] : [`expires ${formatDateAndTime(expiresAt)}`]),
   ];
   return limits.length === 0 ? "none" : limits.join(", ");
 }

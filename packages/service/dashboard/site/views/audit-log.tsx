@@ -29,11 +29,16 @@ export function AuditView({ session }: { session: Session }) {
           onChoose={(kind) => setViewParams({ kind })}
         />
       </div>
-      <p class="muted">The last 200 {showsRefusals ? "denied requests" : "admin actions"}, newest first.</p>
+      <p class="muted">
+        The last 200 {showsRefusals ? "denied requests" : "admin actions"}, newest first.
+        {session.me.via === "operator" &&
+          session.tenant === "" &&
+          " Each tenant has its own log, which includes changes to its keys. To read it, choose Operator and switch to that tenant."}
+      </p>
       <QueryResult from={auditQuery}>
         {({ entries }) =>
           entries.length === 0 ? (
-            <EmptyState title="No entries yet.">
+            <EmptyState title="No entries in this log yet.">
               {showsRefusals
                 ? "Requests with an invalid key or a missing permission appear here."
                 : "Created and revoked API keys, force-released locks, and cleared once keys appear here."}
