@@ -3,6 +3,7 @@ import { hasUnlistedHolders, ignoreUnreadable } from "@holdfast/sdk/internal";
 import { displayNameFromMetadata } from "../../protocol/shared-types.ts";
 import { holderFilter } from "../history/find-events.ts";
 import { readActors } from "../history/held-leases.ts";
+import { catchUpOnHistory } from "../history/process-events.ts";
 import { MAX_HOLDERS, timeLimits } from "../instance/store-request-limits.ts";
 import { batchedLockStore, type TenantContext } from "../instance/tenant-context.ts";
 import { isOldestHolderUnknown, type LockSnapshot } from "../inventory/lock-snapshot.ts";
@@ -23,9 +24,12 @@ export async function filterByHolder(
   const heldLocks = locks.filter(({ holders }) => holders > 0);
   const sharedLocks = heldLocks.filter(isOldestHolderUnknown);
   const [findActor, inspections] = await Promise.all([
-    readActors(
-      context,
-      heldLocks.map(({ name }) => name),
+    // A new lease has no actor until its event is processed.
+    catchUpOnHistory(context).then(() =>
+      readActors(
+        context,
+        heldLocks.map(({ name }) => name),
+      ),
     ),
     Promise.all(
       sharedLocks.slice(0, MAX_INSPECTED_LOCKS).map(async ({ name }) => {

@@ -1,3 +1,4 @@
+import { useEffect } from "preact/hooks";
 import type { LockEventBody, LockRow, StuckBody } from "../../../protocol/index.ts";
 import { displayNameFromMetadata } from "../../../protocol/shared-types.ts";
 import { now } from "../api/server-clock.ts";
@@ -14,9 +15,23 @@ const STALE_AFTER_MS = 60_000;
 const LOST_LEASE_WINDOW_MS = 86_400_000;
 const POLL_OPTIONS = { pollIntervalMs: 15_000, minIntervalMs: 3000 };
 
-export function ProblemsPanel({ session }: { session: Session }) {
+interface ProblemsPanelProps {
+  readonly session: Session;
+  /** The rows of the table below the panel, which refreshes sooner. */
+  readonly rows: readonly LockRow[] | undefined;
+}
+
+export function ProblemsPanel({ session, rows }: ProblemsPanelProps) {
   const problemsQuery = useQuery<StuckBody>(session, "/v1/stuck", {}, POLL_OPTIONS);
   const problems = problemsQuery.data.value;
+  // Refresh early only if a card has become empty or stopped being empty, because following every event costs too much.
+  const contradicts = (card: readonly LockRow[] | undefined, belongs: (row: LockRow) => boolean): boolean =>
+    card !== undefined && rows !== undefined && rows.some(belongs) !== card.length > 0;
+  const isHeldStale = contradicts(problems?.locks.longestHeld, ({ holders }) => holders > 0);
+  const isQueueStale = contradicts(problems?.locks.mostWaited, ({ waiting, gone = 0 }) => waiting > gone);
+  useEffect(() => {
+    if (isHeldStale || isQueueStale) problemsQuery.poke();
+  }, [isHeldStale, isQueueStale]);
   if (problems === null) return null;
   const recentLostLeases = problems.losses.filter(({ at }) => now.value - at < LOST_LEASE_WINDOW_MS);
   const { mostWaited, longestHeld, waiting, uncheckedQueues } = problems.locks;

@@ -79,7 +79,7 @@ export function LocksView({ session }: { session: Session }) {
         </label>
       </search>
       {!isFiltered(filter) && sort === "name" && pageCursor === undefined && (
-        <ProblemsPanel session={session} />
+        <ProblemsPanel session={session} rows={lockPage?.locks} />
       )}
       {lockPage !== null && <StaleListNotice page={lockPage} />}
       <QueryResult from={locksQuery} rows={8}>
