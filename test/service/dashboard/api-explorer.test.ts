@@ -157,6 +157,17 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("the API explorer", 
     await form.getByText('"remaining": 1').waitFor();
   });
 
+  it("warns that a write may have taken effect if its response is lost, but not a read", async () => {
+    const page = await openExplorer();
+    await page.route("**/v1/**", (route) => route.fetch().then(() => route.abort()));
+    const outcomeOf = async (form: Locator) => {
+      await click(form, "Send");
+      return form.locator("pre").textContent();
+    };
+    expect(await outcomeOf(await fill(page, "countDownLatch"))).toContain("may have taken effect");
+    expect(await outcomeOf(await fill(page, "getMe"))).not.toContain("may have taken effect");
+  });
+
   it("shows every lease, and accepts each one's owner and fence in the convert, extend, and release samples", async () => {
     const page = await openExplorer();
     const name = "invoice:readers";

@@ -18,7 +18,12 @@ export interface TrackedRequest extends UnseenRequest {
 const CHOSEN_OWNER_WARNING = "If the lock was already acquired, it's still held. Release it with your owner.";
 
 const ACQUIRE_OPERATIONS = ["acquireLock", "acquireLocks"];
-const LEASE_OPERATIONS = ["extendLock", "convertLock", "releaseLock", "releaseLeases"];
+export const LEASE_OPERATIONS: readonly string[] = [
+  "extendLock",
+  "convertLock",
+  "releaseLock",
+  "releaseLeases",
+];
 
 /**
  * Adds an ID to a request that must not act twice, unless the user chose one. The browser may resend the request

@@ -1,6 +1,11 @@
 import { signal, useSignal } from "@preact/signals";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { type ExplorerRequest, identifyRequest, type TrackedRequest } from "./identify-request.ts";
+import {
+  type ExplorerRequest,
+  identifyRequest,
+  LEASE_OPERATIONS,
+  type TrackedRequest,
+} from "./identify-request.ts";
 import {
   createExample,
   DescriptionText,
@@ -13,6 +18,8 @@ import { recordSecret } from "./shown-secrets.ts";
 
 /** The API key for requests from this page. Never persisted. */
 export const apiKey = signal("");
+
+const UNCONFIRMED_WARNING = "The request may have taken effect. Check before you send it again.";
 
 export function TryItForm({ api, method, path, operation }: OperationProps) {
   const responseText = useSignal("");
@@ -38,6 +45,7 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
     activeRequestController.value = controller;
     responseText.value = "";
     let unseenRequest: TrackedRequest | undefined;
+    let warning: string | undefined;
     try {
       const request = buildRequest(path, parameters, new FormData(event.currentTarget as HTMLFormElement));
       unseenRequest = identifyRequest(operation, request, apiKey.value);
@@ -45,6 +53,9 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
       const url = new URL(`.${request.path}`, document.baseURI);
       url.search = request.query.toString();
       const { headers, body } = request;
+      // A request that can be withdrawn knows best what it may leave behind.
+      if (unseenRequest) warning = unseenRequest.warning;
+      else if (method.toUpperCase() !== "GET") warning = UNCONFIRMED_WARNING;
       const response = await fetch(url, { method, headers, body, signal: controller.signal });
       const statusLine = `HTTP ${response.status}\n\n`;
       responseText.value = statusLine;
@@ -59,8 +70,8 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
     } catch (error) {
       const outcome = controller.signal.aborted
         ? "Stopped."
-        : `The request failed: ${(error as Error).message}`;
-      responseText.value = `${responseText.value}\n${outcome}\n${unseenRequest?.warning ?? ""}`.trim();
+        : `${warning ? "The response was not received" : "The request failed"}: ${(error as Error).message}`;
+      responseText.value = `${responseText.value}\n${outcome}\n${warning ?? ""}`.trim();
     } finally {
       unseenRequest?.withdraw();
       activeRequestController.value = undefined;
@@ -102,6 +113,13 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
             )}
           />
         </label>
+      )}
+      {LEASE_OPERATIONS.includes(operation.operationId) && (
+        <p class="muted">
+          Replace the sample's <code>owner</code>, and any <code>fence</code>, with the values from your
+          acquire response. Otherwise, the response describes a lease that has ended, even if yours is still
+          held.
+        </p>
       )}
       {/* Separate buttons, because one that turns back into Send during a click on Stop would submit the form. */}
       <div>
