@@ -1,6 +1,6 @@
 import { useWatchedLocks } from "holdfast/react";
 import type { DocumentInfo } from "./session.ts";
-import type { Drafts } from "./use-drafts.ts";
+import { type Draft, type Drafts, describeDraft } from "./use-drafts.ts";
 
 interface DocumentListProps {
   readonly documents: DocumentInfo[];
@@ -14,15 +14,22 @@ export function DocumentList({ documents, drafts, openId }: DocumentListProps) {
       {documents.map(({ id, title }) => (
         <a key={id} href={`#${id}`} aria-current={id === openId ? "page" : undefined}>
           <span>
-            {title}{" "}
-            {drafts.get(id) && (
-              <small>Not saved{drafts.get(id)?.lastSave === "failed" && ": saving failed"}</small>
-            )}
+            {title} <DraftNote draft={drafts.get(id)} />
           </span>
           <Badge id={id} />
         </a>
       ))}
     </nav>
+  );
+}
+
+function DraftNote({ draft }: { draft: Draft | undefined }) {
+  if (!draft) return null;
+  return (
+    <small>
+      {describeDraft(draft)}
+      {draft.lastSave === "failed" && ": saving failed"}
+    </small>
   );
 }
 

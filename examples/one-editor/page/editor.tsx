@@ -27,7 +27,11 @@ export function Editor({ id, title, session, drafts, isShown }: EditorProps) {
     if (await save()) await release();
   };
   const discard = () => {
-    if (confirm("Discard the text that is not saved?")) text.discard();
+    const question =
+      drafts.get(id)?.lastSave === "unconfirmed"
+        ? "Discard your changes? Your last save may have been stored, and this won't undo it."
+        : "Discard the text that is not saved?";
+    if (confirm(question)) text.discard();
   };
 
   // Every button here disappears or is disabled after a click, which would drop the focus. It can't go to the text or

@@ -1,4 +1,5 @@
 import type { UseLock } from "holdfast/react";
+import { isOutdated } from "./session.ts";
 
 interface LockBannerProps {
   readonly lock: UseLock;
@@ -39,6 +40,7 @@ function describe(lock: UseLock, isOpen: boolean, openError: Error | undefined):
   const { holder, waiters } = lock;
   switch (lock.status) {
     case "held":
+      if (openError && isOutdated(openError)) return openError.message;
       if (lock.error) return "The connection is failing. You may soon lose your turn to edit.";
       if (!isOpen) return openError ? `Opening failed. ${openError.message} Retrying…` : "Connecting…";
       return waiters[0] ? `You are editing. ${nameOf(waiters[0])} is waiting.` : "You are editing.";

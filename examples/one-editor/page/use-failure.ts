@@ -1,4 +1,5 @@
 import { useEffect, useState } from "react";
+import { isOutage } from "./session.ts";
 
 interface EditorState {
   readonly isConnected: boolean;
@@ -32,13 +33,13 @@ export function useFailure({ isConnected, hasDraft, hasLock }: EditorState) {
       return false;
     }
   };
-  const failure = failed && `${failed.action} failed.${explain(failed.error, isConnected)}`;
+  const failure = failed && `${summarize(failed.action, failed.error)}${explain(failed.error, isConnected)}`;
   return { failure, showingFailure };
 }
 
-/** After reconnecting, stop mentioning the outage but still report that the action failed. */
+const summarize = (action: string, error: Error): string =>
+  action === "Saving" && isOutage(error) ? "The save couldn't be confirmed." : `${action} failed.`;
+
+/** After reconnecting, stop mentioning the outage but still report the action's outcome. */
 const explain = (error: Error, isConnected: boolean) =>
   isConnected && isOutage(error) ? "" : ` ${error.message}`;
-
-/** Holdfast and the session's own requests both use this error code. */
-const isOutage = (error: Error) => "code" in error && error.code === "unavailable";

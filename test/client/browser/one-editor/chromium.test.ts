@@ -86,11 +86,13 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
       await tab.append(" Typed offline");
       network.setOnline(false);
       await tab.click("Save");
-      await tab.showsFailure("Saving failed. The server cannot be reached.");
+      await tab.showsFailure("The save couldn't be confirmed. The server cannot be reached.");
       network.setOnline(true);
-      await tab.showsFailure("Saving failed.");
+      await tab.showsFailure("The save couldn't be confirmed.");
       expect(await tab.page.$eval("textarea", ({ value }) => value)).toMatch(/ Typed offline$/);
-      expect(await tab.page.$eval("footer span", ({ textContent }) => textContent)).toBe("Not saved");
+      expect(await tab.page.$eval("footer span", ({ textContent }) => textContent)).toBe(
+        "Save not confirmed",
+      );
       await tab.click("Save");
       await tab.showsFailure("");
     });

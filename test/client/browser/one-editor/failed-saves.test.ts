@@ -47,6 +47,63 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
       await anns.showsText(" By Ann", "read-only");
     });
 
+    it("makes the text read-only if a save is refused while the lock service isn't responding", async () => {
+      await using ann = await createUser(f.browser, f.app, "Ann");
+      await using bob = await createUser(f.browser, f.app, "Bob");
+      let isHanging = false;
+      const anns = await ann.open("release-notes", (page) =>
+        intercept(page, (request) => {
+          const url = request.url();
+          return url.includes("/watch") || (isHanging && url.includes("/locks/"))
+            ? Promise.resolve()
+            : undefined;
+        }),
+      );
+      await anns.append(" By Ann");
+      isHanging = true;
+      const bobs = await bob.open("release-notes");
+      await bobs.click("Take over");
+      await bobs.showsText("", "editable");
+      await anns.click("Save");
+      await anns.showsStatus("You no longer hold the lock of this document.");
+      await anns.showsText(" By Ann", "read-only");
+      await bobs.click("Done");
+      await bobs.showsStatus("You are reading.");
+    });
+
+    it.each([
+      ["after", "roadmap"],
+      ["before", "terms-of-use"],
+    ])("saves new text %s the page polls a stored save that the user discarded", async (when, id) => {
+      await using ann = await createUser(f.browser, f.app, "Ann");
+      const tab = await ann.open(id);
+      tab.page.on("dialog", (dialog) => dialog.accept());
+      await tab.append(" One");
+      const original = await storedText(id);
+      let saves = 0;
+      let isOffline = false;
+      await intercept(tab.page, (request) => {
+        if (isSave(request)) isOffline = ++saves === 1;
+        if (isOffline && isSave(request)) return loseResponse(request);
+        return isOffline && isRead(request) ? request.abort() : undefined;
+      });
+      await tab.click("Save");
+      await tab.showsLabel("Save not confirmed");
+      await tab.click("Discard");
+      await tab.append(" Two");
+      if (when === "after") {
+        isOffline = false;
+        // The second poll shows that the page has handled the first.
+        for (let i = 0; i < 2; i++) await tab.page.waitForResponse((response) => isRead(response.request()));
+        expect(await tab.page.$("aside")).toBeNull();
+      }
+      await tab.click("Save");
+      await tab.showsLabel("Saved");
+      expect(await storedText(id)).toBe(`${original} Two`);
+      await tab.click("Done");
+      await tab.showsStatus("You are reading.");
+    });
+
     it('shows "Saved" if the server stored a save whose response was lost', async () => {
       await using ann = await createUser(f.browser, f.app, "Ann");
       const tab = await ann.open("press-kit");
@@ -88,11 +145,11 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
           return isOffline && isRead(request) ? request.abort() : undefined;
         });
         await tab.click("Save");
-        await tab.showsFailure("Saving failed. The server cannot be reached.");
+        await tab.showsFailure("The save couldn't be confirmed. The server cannot be reached.");
         await tab.append(" Two");
         if (when === "after") {
           isOffline = false;
-          await tab.showsFailure("Saving failed.");
+          await tab.showsFailure("The save couldn't be confirmed.");
           expect(await tab.page.$("aside")).toBeNull();
         }
         await tab.click("Save");
@@ -112,7 +169,7 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
         return isOffline && isRead(request) ? request.abort() : undefined;
       });
       await anns.click("Save");
-      await anns.showsFailure("Saving failed. The server cannot be reached.");
+      await anns.showsFailure("The save couldn't be confirmed. The server cannot be reached.");
       const bobs = await bob.open("meeting-notes");
       await bobs.click("Take over");
       await bobs.append(" By Bob");
@@ -121,12 +178,12 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
       isOffline = false;
       await anns.page.bringToFront();
       await anns.page.waitForSelector("blockquote::-p-text(By Ann By Bob)");
-      await anns.showsLabel("Not saved");
+      await anns.showsLabel("Save not confirmed");
     });
 
     it.each([
-      [502, "Saving failed. The server cannot be reached.", "release-notes"],
-      [200, "Saving failed. The server cannot be reached.", "terms-of-use"],
+      [502, "The save couldn't be confirmed. The server cannot be reached.", "release-notes"],
+      [200, "The save couldn't be confirmed. The server cannot be reached.", "terms-of-use"],
       [413, "Saving failed. The request was rejected (HTTP 413).", "salaries"],
     ])(
       "keeps the draft and shows no HTML if a proxy returns a page with status %i",
@@ -139,7 +196,7 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
         );
         await tab.click("Save");
         await tab.showsFailure(failure);
-        await tab.showsLabel("Not saved");
+        await tab.showsLabel(status === 413 ? "Not saved" : "Save not confirmed");
         await tab.showsText(" One", "editable");
       },
     );

@@ -103,12 +103,12 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("the example editor"
     await tab.showsNote("press-kit", null);
   });
 
-  it("says that a save failed after the user opened another document, and keeps the draft", async () => {
+  it("says that a save is unconfirmed if it gets no response after the user opened another document, and keeps the draft", async () => {
     await using ann = await createUser(f.browser, f.app, "Ann");
     const tab = await ann.open("onboarding");
     await tab.append(" One");
     await (await leaveDuringSave(tab, "style-guide")).abort();
-    await tab.showsNote("onboarding", "Not saved: saving failed");
+    await tab.showsNote("onboarding", "Save not confirmed");
     await tab.showsBadge("onboarding", null);
     await tab.page.click('a[href="#onboarding"]');
     await tab.showsText(" One", "editable");
@@ -137,6 +137,15 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("the example editor"
     await tab.page.keyboard.sendCharacter("word ".repeat(20_000).concat("!"));
     await tab.click("Save");
     await tab.showsFailure("Saving failed. A document can have at most 100,000 characters.");
+    await tab.showsNote("salaries", "Not saved: saving failed");
+    // On a phone, the failure must not squeeze the label beside it.
+    await tab.page.setViewport({ width: 390, height: 800 });
+    const labelLines = await tab.page.$eval("footer span", (label) => {
+      const range = document.createRange();
+      range.selectNodeContents(label);
+      return range.getClientRects().length;
+    });
+    expect(labelLines).toBe(1);
     await tab.append("");
     await tab.page.keyboard.press("Backspace");
     await tab.click("Save");
@@ -173,6 +182,16 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("the example editor"
     expect(await userAfterReload()).toBe("Signed in as Bob");
     await tab.page.goBack();
     expect(await userAfterReload()).toBe("Signed in as Bob");
+  });
+
+  it("lets a user edit and save if their name isn't in Latin-1", async () => {
+    await using user = await createUser(f.browser, f.app, "Łukasz 李雷");
+    await using bob = await createUser(f.browser, f.app, "Bob");
+    const tab = await user.open("price-list");
+    await tab.append(" One");
+    await (await bob.open()).showsBadge("price-list", "Łukasz 李雷");
+    await tab.click("Done");
+    await tab.showsStatus("You are reading.");
   });
 
   it("fits a long name in the sidebar and the page", async () => {

@@ -26,7 +26,9 @@ export class SimulatedUser {
         isEditable: area?.readOnly === false,
         banner: textOf("[role=status]"),
         label: textOf("footer span"),
-        markedUnsaved: links.filter((link) => link.textContent.includes("Not saved")).map(idOf),
+        markedUnsaved: links
+          .filter((link) => /Not saved|Save not confirmed/.test(link.textContent))
+          .map(idOf),
         buttons: [...document.querySelectorAll("article button:enabled")].map((button) => button.textContent),
       };
     });
