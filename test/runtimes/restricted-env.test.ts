@@ -9,6 +9,7 @@ const DATABASE_VARIABLES = "UPSTASH_REDIS_REST_URL,UPSTASH_REDIS_REST_TOKEN";
 
 it.each([
   ["fails if its list omits HOLDFAST_NAMESPACE", DATABASE_VARIABLES, {}, /can't read HOLDFAST_NAMESPACE/],
+  ["reports the database if it can't read that either", "HOME", {}, /UPSTASH_REDIS_REST_URL/],
   ["works if that variable is listed but unset", `${DATABASE_VARIABLES},HOLDFAST_NAMESPACE`, {}, /^ran/],
   ["works with the namespace option", DATABASE_VARIABLES, { namespace: "shop" }, /^ran/],
 ])("under Deno's --allow-env, a client %s", async (_, allowed, options, output) => {
