@@ -60,16 +60,22 @@ onEveryEngine("on a Vercel preview", (f) => {
     });
   });
 
-  it("a client without a namespace can read any job, and run and remove only the preview's own", async () => {
-    deploy({ VERCEL_TARGET_ENV: "staging" });
-    const [cron, job] = [createCron(), `${f.name()}@staging/main`];
-    expect(await cron.history(f.name())).toEqual([]);
-    await expect(
-      cron.run({ job: `${f.name()}@preview/main`, occurrence: "1" }, vi.fn()),
-    ).rejects.toMatchObject(REJECTION);
-    expect(await cron.run({ job, occurrence: "1" }, vi.fn())).toMatchObject({ outcome: "ran" });
-    expect(await cron.remove(job)).toBe(true);
-  });
+  it.each([
+    ["staging", "staging", "preview"],
+    ["", "preview", "staging"],
+  ])(
+    "a client without a namespace can read any job, but run and remove only its own (VERCEL_TARGET_ENV=%s)",
+    async (target, own, other) => {
+      deploy({ VERCEL_TARGET_ENV: target });
+      const [cron, job] = [createCron(), `${f.name()}@${own}/main`];
+      expect(await cron.history(f.name())).toEqual([]);
+      await expect(
+        cron.run({ job: `${f.name()}@${other}/main`, occurrence: "1" }, vi.fn()),
+      ).rejects.toMatchObject(REJECTION);
+      expect(await cron.run({ job, occurrence: "1" }, vi.fn())).toMatchObject({ outcome: "ran" });
+      expect(await cron.remove(job)).toBe(true);
+    },
+  );
 
   it.each([
     [500, { oncePer: "day", schedule: "0 2 * * *", timeZone: "UTC", missedAfterMs: 86_400_000 }, {}],
@@ -77,6 +83,17 @@ onEveryEngine("on a Vercel preview", (f) => {
       200,
       { oncePer: "day", schedule: "0 2 * * *", timeZone: "UTC", missedAfterMs: 86_400_000 },
       { HOLDFAST_NAMESPACE: "preview" },
+    ],
+    [
+      200,
+      {
+        oncePer: "day",
+        schedule: "0 2 * * *",
+        timeZone: "UTC",
+        missedAfterMs: 86_400_000,
+        namespace: "shop",
+      },
+      {},
     ],
     [200, {}, {}],
   ] as const)("withQStash responds with %i given %j and %j", async (status, options, variables) => {

@@ -24,8 +24,8 @@ export async function findJobName<Args extends unknown[]>(
 /** The handler isn't called, because no lock would protect it. */
 export function missingNameResponse(apiName: string): Response {
   const detail =
-    `${apiName} ran nothing because the job name function returned no name, or one built from "undefined" or ` +
-    '"null". Check the path and query that the scheduler calls, and make sure the function handles this job.';
+    `${apiName} ran nothing because the job name function returned no name, or one built from a missing value, ` +
+    'such as "undefined". Check the path and query that the scheduler calls, and make sure the function handles this job.';
   console.error(`holdfast: ${detail}`);
   return jsonResponse(400, { outcome: "error", code: "invalid-argument", detail });
 }

@@ -1,5 +1,6 @@
 import { once } from "node:events";
 import { type Context, Hono } from "hono";
+import { HTTPException } from "hono/http-exception";
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { Store } from "../../../../packages/sdk/core/index.ts";
 import { createCron } from "../../../../packages/sdk/cron/index.ts";
@@ -116,6 +117,10 @@ onEveryEngine("withQStash", (f) => {
   it.each<[string, (c: Context) => unknown]>([
     ["returns a redirect", (c) => c.redirect("/login", 303)],
     ["throws a redirect", () => Promise.reject(Response.redirect(ROUTE_URL, 308))],
+    [
+      "throws Hono's HTTPException",
+      (c) => Promise.reject(new HTTPException(301, { res: c.redirect("/login", 301) })),
+    ],
     ["calls Next's redirect()", () => Promise.reject(nextRedirect)],
     ["sets c.res to a redirect", (c) => void setRedirect(c)],
     [

@@ -20,11 +20,17 @@ export async function chooseResponse(
     const result = await handlerPromise;
     if (![result, readResponse?.()].some(isRedirect)) return isResponse(result) ? result : undefined;
   } catch (error) {
-    if (!REDIRECT_STATUSES.includes(asRedirectOr404(error)?.stored.status)) throw error;
+    if (!REDIRECT_STATUSES.includes(thrownStatus(error))) throw error;
   }
   const failure = createFailure();
   replaceResponse?.(failure);
   return failure;
+}
+
+/** Hono turns an `HTTPException` into a response. Another error's `status` may be from a request that the handler made. */
+function thrownStatus(error: unknown): unknown {
+  const { getResponse, status } = Object(error) as { getResponse?: unknown; status?: unknown };
+  return typeof getResponse === "function" ? status : asRedirectOr404(error)?.stored.status;
 }
 
 function isRedirect(value: unknown): boolean {
