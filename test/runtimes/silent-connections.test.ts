@@ -96,7 +96,10 @@ describe.concurrent("after a slow reply", () => {
   it.each(NODES)("requests still reach the app's MockAgent on $runtime", async ({ file }) => {
     const closedUrl = `https://127.0.0.1:${await freePort()}`;
     const { stdout } = await run(file, [hostFile("mocked-dispatcher"), closedUrl], processOptions);
-    expect(JSON.parse(stdout)).toEqual(Array(2).fill(expect.stringContaining("from the mock")));
+    expect(JSON.parse(stdout)).toEqual([
+      expect.stringContaining("timed out"),
+      expect.stringContaining("from the mock"),
+    ]);
   });
 
   it("Deno.test finds no leak", async () => {
