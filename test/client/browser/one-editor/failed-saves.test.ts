@@ -71,35 +71,26 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
       await bobs.showsStatus("You are reading.");
     });
 
-    it.each([
-      ["after", "roadmap"],
-      ["before", "terms-of-use"],
-    ])("saves new text %s the page polls a stored save that the user discarded", async (when, id) => {
+    it("keeps a stored save that the user discarded, and adds new text to it", async () => {
       await using ann = await createUser(f.browser, f.app, "Ann");
-      const tab = await ann.open(id);
+      const tab = await ann.open("roadmap");
       tab.page.on("dialog", (dialog) => dialog.accept());
       await tab.append(" One");
-      const original = await storedText(id);
+      const original = await storedText("roadmap");
       let saves = 0;
-      let isOffline = false;
       await intercept(tab.page, (request) => {
-        if (isSave(request)) isOffline = ++saves === 1;
-        if (isOffline && isSave(request)) return loseResponse(request);
-        return isOffline && isRead(request) ? request.abort() : undefined;
+        if (isSave(request) && ++saves === 1) return loseResponse(request);
+        // No poll gets through, so only the discard can reload the text.
+        return saves === 1 && isRead(request) ? request.abort() : undefined;
       });
       await tab.click("Save");
       await tab.showsLabel("Save not confirmed");
       await tab.click("Discard");
+      await tab.showsText(" One", "editable");
       await tab.append(" Two");
-      if (when === "after") {
-        isOffline = false;
-        // The second poll shows that the page has handled the first.
-        for (let i = 0; i < 2; i++) await tab.page.waitForResponse((response) => isRead(response.request()));
-        expect(await tab.page.$("aside")).toBeNull();
-      }
       await tab.click("Save");
       await tab.showsLabel("Saved");
-      expect(await storedText(id)).toBe(`${original} Two`);
+      expect(await storedText("roadmap")).toBe(`${original} One Two`);
       await tab.click("Done");
       await tab.showsStatus("You are reading.");
     });

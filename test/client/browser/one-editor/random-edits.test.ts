@@ -65,14 +65,7 @@ it.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))(
     async function click(user: SimulatedUser, button: string) {
       const seen = await user.click(button);
       if (!seen) return;
-      if (button === "Discard") {
-        // A word from an unconfirmed save is stored, but its author still discards it from the screen.
-        const { text } = await user.readState();
-        giveUp(
-          ({ word, author, isStored }) =>
-            seen.own.includes(word) && (!isStored || (author === user && !text.includes(word))),
-        );
-      }
+      if (button === "Discard") giveUp(({ word, isStored }) => !isStored && seen.own.includes(word));
       if (button === "Keep my text")
         giveUp(({ word }) => seen.conflicting.includes(word) && !seen.own.includes(word));
     }
