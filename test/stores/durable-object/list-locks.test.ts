@@ -32,7 +32,7 @@ describe.each([
   ])("isn't affected by names, metadata, or results that resemble stored records: %j", async (metadata) => {
     const options = { store: createStore(), namespace: crypto.randomUUID() };
     const [locks, cron] = [createLocks(options), createCron(options)];
-    const name = 'tasks","key":';
+    const name = 'tasks","key":"a';
     await locks.request(name, { metadata }, () => {});
     await cron.run({ job: name, occurrence: name, overlap: "allow", metadata }, () => metadata);
     await createOnce(options)(name, () => metadata);
