@@ -257,6 +257,13 @@ test("the holder filter finds a holder's past events and current locks", async (
   expect(await names("holder=operator&contains=o")).toEqual(["other"]);
 });
 
+test("the holder filter finds a lease by its key's label before anyone reads the history", async () => {
+  const app = createTestLockApp(service.options());
+  await app.acquire("unread", {});
+  const { locks } = await app.call<LockPageBody>("GET", "/v1/locks?holder=operator");
+  expect(locks.map(({ name }) => name)).toEqual(["unread"]);
+});
+
 test("holderFilter matches whole words and treats regex characters literally", () => {
   expect(holderFilter("a.b*")(undefined, ["a.b*", undefined])).toBe(true);
   expect(holderFilter("a.b")(undefined, ["axb"])).toBe(false);
