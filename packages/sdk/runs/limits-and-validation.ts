@@ -4,6 +4,9 @@ export const MINUTE_MS = 60_000;
 export const HOUR_MS = 3_600_000;
 export const DAY_MS = 86_400_000;
 
+/** The values of `oncePer`. */
+export const PERIODS = ["day", "week", "month"] as const;
+
 /** Schedulers start a run at most this early. A time further ahead indicates a machine with the wrong date. */
 export const MAX_EARLY_START_MS = 60 * MINUTE_MS;
 
