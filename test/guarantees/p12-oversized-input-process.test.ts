@@ -16,7 +16,8 @@ it.each([
   ["arrays of functions", "ran"],
   ["errors", "rethrown"],
 ])("P12 a process with a 256 MB heap survives oversized %s", { timeout: 60_000 }, async (group, outcome) => {
-  const { stdout } = await promisify(execFile)(process.execPath, ["--max-old-space-size=256", APP, group]);
+  const flags = ["--max-old-space-size=256", "--expose-gc"];
+  const { stdout } = await promisify(execFile)(process.execPath, [...flags, APP, group]);
   const lines = stdout.trimEnd().split("\n");
   expect(lines.filter((line) => !line.endsWith(`: ${outcome}`))).toEqual([]);
 });

@@ -11,9 +11,11 @@ import { answerFor } from "../../packages/sdk/cron/platforms/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 
-// Passes oversized input to the calls in one group, and prints how each ended. Run it with a small heap.
+// Passes oversized input to the calls in one group, and prints how each ended. Run it with a small heap and
+// `--expose-gc`.
 
 const SIZE = 50_000_000;
+const MAX_HEAP_BYTES = 256 * 2 ** 20;
 const bytes = Buffer.alloc(SIZE);
 const store = memoryStore();
 const [locks, once, cron] = [createLocks({ store }), createOnce({ store }), createCron({ store })];
@@ -90,8 +92,10 @@ const GROUPS: Record<string, readonly (readonly [string, () => unknown])[]> = {
 };
 
 for (const [name, call] of GROUPS[process.argv[2] ?? ""] ?? []) {
+  gc?.();
   const outcome = await Promise.resolve()
     .then(call)
     .catch((error) => error.code ?? error.name);
-  console.log(`${name}: ${outcome}`);
+  // One large allocation may exceed the limit, and crashes the process only if a collection happens to follow.
+  console.log(`${name}: ${process.memoryUsage().heapUsed > MAX_HEAP_BYTES ? "heap exceeded" : outcome}`);
 }

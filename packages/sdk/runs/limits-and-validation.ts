@@ -38,15 +38,15 @@ export function checkText(label: string, value: unknown, maxLength: number): str
 }
 
 /**
- * Normalizes a job's name or prefix, unless it's too long to be valid. Normalizing can take quadratic time, and
- * combines at most four characters into one.
+ * Whether a job's name or prefix is short enough to be worth normalizing, which combines at most four characters into
+ * one. Normalizing can take quadratic time, and even trimming can copy the whole text.
  */
-export function normalizeJob(text: string): string {
-  return text.length > 4 * TASK_LIMITS.jobLength ? text : text.normalize("NFC");
+export function isNormalizable(text: unknown): text is string {
+  return typeof text === "string" && text.length <= 4 * TASK_LIMITS.jobLength;
 }
 
 export function checkJob(job: unknown): string {
-  return checkText("job", typeof job === "string" ? normalizeJob(job.trim()) : job, TASK_LIMITS.jobLength);
+  return checkText("job", isNormalizable(job) ? job.trim().normalize("NFC") : job, TASK_LIMITS.jobLength);
 }
 
 export function checkFunction(label: string, fn: unknown): void {

@@ -2,7 +2,7 @@ import { invalid } from "../../core/errors.ts";
 import { checkKnown } from "../../core/validate-arguments.ts";
 import type { RunsClientContext } from "../../runs/client-context.ts";
 import type { JobHistory } from "../../runs/commands/task-commands.ts";
-import { checkJob, checkText, normalizeJob, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
+import { checkJob, checkText, isNormalizable, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
 import { type JobStatus, jobStatus } from "./compute-job-status.ts";
 import { RECENT_RUN_COUNT } from "./lateness-rules.ts";
 
@@ -26,7 +26,7 @@ export async function listJobs(
   options: StatusOptions = {},
 ): Promise<StatusPage> {
   const { prefix: inputPrefix = "", cursor } = checkKnown(options, ["prefix", "cursor"], "status option");
-  const prefix = typeof inputPrefix === "string" ? normalizeJob(inputPrefix) : inputPrefix;
+  const prefix = isNormalizable(inputPrefix) ? inputPrefix.normalize("NFC") : inputPrefix;
   if (prefix !== "") checkText("prefix", prefix, TASK_LIMITS.jobLength);
   if (cursor !== undefined && cursor !== null && !/^[\d.]{1,64}$/.test(cursor))
     throw invalid("cursor must be the one returned with the previous page.");
