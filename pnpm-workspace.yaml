@@ -47,34 +47,6 @@ savePrefix: ""
 # sharp optimizes images, and none of these apps have any.
 overrides:
   sharp: "-"
-ignoredOptionalDependencies:
-  # Skip binaries for platforms that can't run workerd, and therefore can't run the tests. Build tools are exempt
-  # because users install the package from Git.
-  - "*android*"
-  - "*freebsd*"
-  - "*-arm"
-  - "*-linux-arm-*"
-  - "*-musl*"
-  - "*win32-arm64*"
-  - "*windows-aarch64"
-  - "!@rolldown/*"
-  - "!@typescript/*"
-  - "!lightningcss-*"
-  # These platforms can't build the package either: at least one of the three tools above has no binary for them.
-  - "*aix*"
-  - "*arm-eabi"
-  - "*freebsd-arm64"
-  - "*ia32*"
-  - "*loong64"
-  - "*mips64el"
-  - "*netbsd*"
-  - "*openbsd*"
-  - "*openharmony*"
-  - "*ppc64*"
-  - "*riscv64*"
-  - "*s390x*"
-  - "*sunos*"
-  - "*wasm32*"
 allowBuilds:
   bun: true
   deno: true
