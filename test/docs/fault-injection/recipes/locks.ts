@@ -32,6 +32,7 @@ export const recipes: Recipes = {
   "leader": serialized(runCandidate),
   "limit-concurrency": concurrent((app) => app.callPartner(EVENT.url), { permits: 5 }),
   "limit-concurrency > per tenant": concurrent((app) => app.callPartnerFor("acme", EVENT.url), { permits: 2 }),
+  "resource-pool": concurrent((app) => app.withSigningKey(work), { permits: 4 }),
   "locks-pay": once((app, { id }) => app.pay(`new-${id}`), insertWorkBefore("paid.add")),
   "locks-export-data": serialized((app, caller) => app.exportData(caller.request()), workInCallback),
   "locks-payments": serialized(asScript),

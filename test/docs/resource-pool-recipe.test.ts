@@ -1,0 +1,124 @@
+import { expect, it } from "vitest";
+import { createLocks, type Lease } from "../../packages/sdk/core/index.ts";
+import { onEveryEngine } from "../support/fixture.ts";
+import { sleep } from "./fault-injection/mock-external-service.ts";
+import { loadSample, QUIET, useEmptyDatabase } from "./recipe-helpers.ts";
+
+const sample = await loadSample("resource-pool");
+const KEY_IDS = ["key-1", "key-2", "key-3", "key-4"];
+const lockOf = (keyId: string) => `signing-key:${keyId}`;
+
+type Sign = (keyId: string) => Promise<void>;
+
+/** Makes 40 calls, of which the first is slow. Counts their outcomes, and the times that a key was shared. */
+async function signForty(call: (sign: Sign, index: number) => Promise<unknown>) {
+  const counts = { fulfilled: 0, rejected: 0, shared: 0 };
+  const inUse = new Set<string>();
+  const signFor = (ms: number) => async (keyId: string) => {
+    if (inUse.has(keyId)) counts.shared++;
+    inUse.add(keyId);
+    await sleep(ms);
+    inUse.delete(keyId);
+  };
+  const calls = Array.from({ length: 40 }, (_, index) =>
+    sleep(index * 10).then(() => call(signFor(index === 0 ? 90_000 : 200), index)),
+  );
+  for (const { status } of await Promise.allSettled(calls)) counts[status]++;
+  return counts;
+}
+
+onEveryEngine("the resource pool sample", (f) => {
+  useEmptyDatabase(f);
+
+  it("serves all 40 calls despite a slow holder, where a lock chosen per call times out 9", async () => {
+    const { locks } = f.client();
+    const withChosenKey = (sign: Sign, index: number) => {
+      const keyId = KEY_IDS[index % KEY_IDS.length] ?? "";
+      return locks.request(lockOf(keyId), { waitMs: 60_000 }, () => sign(keyId));
+    };
+    expect(await signForty(withChosenKey)).toEqual({ fulfilled: 31, rejected: 9, shared: 0 });
+
+    const servers = [await sample(QUIET), await sample(QUIET), await sample(QUIET)];
+    const withAnyKey = (sign: Sign, index: number) => servers[index % servers.length].withSigningKey(sign);
+    expect(await signForty(withAnyKey)).toEqual({ fulfilled: 40, rejected: 0, shared: 0 });
+  });
+
+  it("frees the key before the permit, even if the work throws", async () => {
+    const released: string[] = [];
+    const onEvent = (event: { type: string; name?: string }) => {
+      if (event.type === "released") released.push(`${event.name}`);
+    };
+    const holdfast = { createLocks: () => createLocks({ onEvent }) };
+    const { withSigningKey } = await sample({ ...QUIET, modules: { holdfast } });
+    await expect(withSigningKey(() => Promise.reject(new Error("no signature")))).rejects.toThrow(
+      "no signature",
+    );
+    expect(released).toEqual([lockOf("key-1"), "signing-keys"]);
+  });
+
+  it("waits for a crashed holder's key if its permit expires first", async () => {
+    const { locks, slots, withSigningKey } = await sample(QUIET);
+    for (const keyId of KEY_IDS.slice(1)) await Promise.all([slots.acquire(), locks.acquire(lockOf(keyId))]);
+    await slots.acquire({ ttlMs: 20_000 });
+    const crashed: Lease = await locks.acquire(lockOf("key-1"), { ttlMs: 30_000 });
+    expect(await withSigningKey(async (keyId: string) => [keyId, crashed.remainingMs()])).toEqual([
+      "key-1",
+      0,
+    ]);
+  });
+
+  it("finds a key that became free after it was tried", async () => {
+    const { locks } = f.client();
+    const [first] = await Promise.all(KEY_IDS.map((keyId) => locks.acquire(lockOf(keyId))));
+    const holdfast = {
+      createLocks() {
+        const client = createLocks();
+        const tryAcquire: typeof client.tryAcquire = (name, options) =>
+          client.tryAcquire(name, options).finally(() => first?.release());
+        return { ...client, tryAcquire };
+      },
+    };
+    const { withSigningKey } = await sample({ ...QUIET, modules: { holdfast } });
+    expect(await withSigningKey(async (keyId: string) => keyId)).toBe("key-1");
+  });
+
+  it.each([
+    ["permit", (app: { slots: { acquire(): unknown } }) => app.slots.acquire()],
+    ["key", (_: unknown, keyId: string) => f.client().locks.acquire(lockOf(keyId))],
+  ])("times out after a minute and keeps no permit if every %s stays held", async (kind, hold) => {
+    const app = await sample(QUIET);
+    for (const keyId of KEY_IDS) await hold(app, keyId);
+    const startedAt = Date.now();
+    await expect(app.withSigningKey(async () => "signed")).rejects.toMatchObject({ name: "TimeoutError" });
+    expect(Math.round((Date.now() - startedAt) / 2000)).toBe(30);
+    expect((await app.locks.inspect("signing-keys")).used).toBe(kind === "permit" ? KEY_IDS.length : 0);
+  });
+
+  it("shares no key and fails no call if the permits are lost", async () => {
+    const { withSigningKey } = await sample(QUIET);
+    const revoked = sleep(100).then(() => f.client().locks.forceRelease("signing-keys"));
+    expect(await signForty(withSigningKey)).toEqual({ fulfilled: 40, rejected: 0, shared: 0 });
+    expect(await revoked).toBe(true);
+  });
+
+  it("aborts the work and rejects with its result if the key's lease is lost", async () => {
+    const { locks, withSigningKey } = await sample(QUIET);
+    const signing = withSigningKey(async (keyId: string, { signal }: Lease) => {
+      await f.client().locks.forceRelease(lockOf(keyId));
+      await sleep(15_000);
+      return { aborted: signal.aborted };
+    });
+    await expect(signing).rejects.toMatchObject({ code: "lost", result: { aborted: true } });
+    expect((await locks.inspect("signing-keys")).held).toBe(false);
+  });
+
+  it("lets the work finish if the client closes", async () => {
+    const { locks, withSigningKey } = await sample(QUIET);
+    const signing = withSigningKey((_: string, { signal }: Lease) => sleep(3000).then(() => signal.aborted));
+    await sleep(1000);
+    await locks.close();
+    expect(await signing).toBe(false);
+    for (const name of ["signing-keys", lockOf("key-1")])
+      expect((await f.client().locks.inspect(name)).held).toBe(false);
+  });
+});
