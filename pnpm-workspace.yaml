@@ -22,11 +22,11 @@ catalog:
   commander: 15.1.0
   eventsource-parser: 4.1.5
   fast-check: 5.0.1
-  hono: 5.0.9
+  hono: 5.0.10
   ioredis: 6.2.0
   jose: 6.3.3
   knip: 6.63.0
-  pnpm: 12.31.0
+  pnpm: 12.32.0
   pretty-ms: 10.0.0
   publint: 0.3.25
   react: 19.3.1

@@ -1,13 +1,10 @@
-import { writeFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
-import { watch } from "chokidar";
+import { watch, writeFileSync } from "node:fs";
 import { writeScripts } from "./generate-script-modules.ts";
 import { FOLDERS, SDK } from "./source-files.ts";
 
 export function watchScripts(): void {
   const [lockScriptsFile = ""] = writeScripts();
-  watch(Object.values(FOLDERS), { cwd: fileURLToPath(SDK), ignoreInitial: true }).on("all", (_, path) => {
-    if (!path.endsWith(".lua")) return;
+  function regenerate(): void {
     try {
       writeScripts();
     } catch (error) {
@@ -15,5 +12,11 @@ export function watchScripts(): void {
       // Write invalid code so Wrangler holds requests instead of serving stale Lua.
       writeFileSync(lockScriptsFile, `Failed to link the Lua scripts. ${error}\n`);
     }
-  });
+  }
+  for (const folder of Object.values(FOLDERS))
+    watch(
+      new URL(`${folder}lua`, SDK),
+      { recursive: true },
+      (_, file) => file?.endsWith(".lua") && regenerate(),
+    );
 }

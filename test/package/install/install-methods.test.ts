@@ -19,7 +19,7 @@ type InstallMethod = [name: string, command: () => [string, ...string[]]];
 
 const ON_EVERY_MERGE: InstallMethod[] = [
   ["npm from a clone", () => ["sh", "-c", fromClone()]],
-  ["pnpm 12 from a tarball", () => ["npx", "--yes", "pnpm@12.31.0", "add", file()]],
+  ["pnpm 12 from a tarball", () => ["npx", "--yes", "pnpm@12.32.0", "add", file()]],
   [
     "Yarn 4 from a tarball",
     () => ["npx", "--yes", "@yarnpkg/cli-dist@4.18.1", "add", `holdfast@file:${file()}`],

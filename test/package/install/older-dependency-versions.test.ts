@@ -91,7 +91,7 @@ console.log(await send(), await send());`,
 });
 
 describe.each([
-  ["pnpm", "pnpm@12.31.0", ["--lockfile-only", "--strict-peer-dependencies"], "pnpm-lock.yaml"],
+  ["pnpm", "pnpm@12.32.0", ["--lockfile-only", "--strict-peer-dependencies"], "pnpm-lock.yaml"],
   ["yarn", "@yarnpkg/cli-dist@4.18.1", ["--mode=update-lockfile"], "yarn.lock"],
 ])("Holdfast installed with %s in a project with older libraries", (_, manager, flags, lockFile) => {
   it("causes no peer dependency conflicts, and doesn't make Vitest a production dependency", async () => {
