@@ -1,5 +1,3 @@
-import { dirname } from "node:path";
-import { gzipSync } from "node:zlib";
 import { type InputOptions, type OutputOptions, type Plugin, rolldown } from "rolldown";
 
 const ENTRY = "\0entry";
@@ -29,24 +27,4 @@ export async function bundleProgram(
   } finally {
     await build.close();
   }
-}
-
-/** Bytes that `program` adds to an app, minified and gzipped. */
-export async function bundledSize(
-  program: string,
-  resolveFrom: string,
-  external: InputOptions["external"] = [],
-): Promise<number> {
-  const options = {
-    external,
-    // The package only resolves by name from the repository root.
-    cwd: dirname(import.meta.dirname),
-    // The paths in tsconfig.json would resolve the package to its sources instead of its build.
-    tsconfig: false,
-    // Fail on unresolved imports. The bundler would omit them, so they'd seem to add no bytes.
-    logLevel: "warn",
-    onLog: (_, log, report) => log.code === "UNRESOLVED_IMPORT" && report("error", log),
-  } satisfies InputOptions;
-  const code = await bundleProgram(program, resolveFrom, options, { minify: true });
-  return gzipSync(code, { level: 9 }).length;
 }

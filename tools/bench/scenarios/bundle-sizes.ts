@@ -1,9 +1,8 @@
-import { isBuiltin } from "node:module";
-import { bundledSize } from "../../../scripts/bundle.ts";
+import { bundledSize } from "../../../scripts/bundled-size.ts";
 import { type Bench, beginMeasurement } from "../benchmark-runner.ts";
 import { withVersion } from "../peers/lock-library-interface.ts";
 
-/** Each import is measured with all its dependencies, bundled, minified, and gzipped. Node built-ins are excluded. */
+/** Each import is measured with all its dependencies, as Wrangler reports it with `minify`. */
 const IMPORTS: Record<string, string> = {
   holdfast: `export { createMutexes, restStore } from "../../../dist/mutex.js";`,
   "holdfast (all lock types)": `export { createLocks, restStore } from "../../../dist/index.js";`,
@@ -23,6 +22,6 @@ export async function sizes(bench: Bench): Promise<void> {
     beginMeasurement(bench, "mutex bundle size, including the client", peer)(
       "minified + gzip",
       "bytes",
-      await bundledSize(code, import.meta.filename, isBuiltin),
+      await bundledSize(code, import.meta.dirname),
     );
 }
