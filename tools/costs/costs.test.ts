@@ -5,7 +5,6 @@ import { holdfast } from "../bench/peers/lock-library-interface.ts";
 import { redlock, upstashLock } from "../bench/peers/third-party-locks.ts";
 import { type Network, startNetwork } from "../bench/start-simulated-network.ts";
 import { type Cost, measureCosts } from "./costs.ts";
-import { measureMonthlyCosts } from "./measure-monthly-costs.ts";
 
 /** A long-polling wait can vary by one command, depending on timers. */
 const TOLERANCE = 0.1;
@@ -21,23 +20,6 @@ test("the request and command counts in docs/concepts/costs.md match npm run cos
     expect(near(billed, documented[i]?.billed), `${label}: ${billed} billed`).toBe(true);
   }
 }, 60_000);
-
-test("the monthly costs of an always-on service in docs/concepts/costs.md match measurements within 4%", {
-  tags: "nightly",
-  timeout: 300_000,
-}, async () => {
-  const documented = await readTable("Per 30 days");
-  const measured = await measureMonthlyCosts();
-  expect(documented).toHaveLength(measured.length);
-  for (const [i, { label, billed, maxRequests }] of measured.entries()) {
-    expect(maxRequests, label).toBeLessThan(50);
-    if (/\b(tab|page)\b/.test(label))
-      expect(billed, `${label} fits into the free tier`).toBeLessThan(500_000);
-    expect(Math.abs(billed / (documented[i]?.billed ?? 0) - 1), `${label}: ${billed} billed`).toBeLessThan(
-      0.04,
-    );
-  }
-});
 
 /** Returns the rows of the table whose first column has this heading. */
 async function readTable(heading: string): Promise<Cost[]> {

@@ -17,3 +17,6 @@ export function upstashPrice(billedCommands: number): number {
 export function objectPrice(requests: number, writtenRows: number): number {
   return requests * PRICE_PER_OBJECT_REQUEST + writtenRows * PRICE_PER_WRITTEN_ROW;
 }
+
+/** Monthly figures are for 30 days. */
+export const MONTH_MS = 30 * 86_400_000;

@@ -1,7 +1,6 @@
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { markdownTable } from "../../support/markdown.ts";
-import { MONTH_MS } from "../monthly-cost.ts";
-import { FREE_COMMANDS, upstashPrice } from "../provider-prices.ts";
+import { FREE_COMMANDS, MONTH_MS, upstashPrice } from "../provider-prices.ts";
 import * as calls from "./measure-api-calls.ts";
 import {
   measureEditor,
