@@ -1,4 +1,5 @@
-import { FaultRegistry, type FaultRequest } from "../../../packages/dev/gateway/execution/fault-registry.ts";
+import type { FaultRequest } from "../../../packages/dev/gateway/execution/fault.ts";
+import { FaultRegistry } from "../../../packages/dev/gateway/execution/fault-registry.ts";
 import { runWithFaults } from "../../../packages/dev/gateway/execution/inject-fault.ts";
 import type { Gateway } from "../../../packages/dev/gateway/index.ts";
 import { type BufferedRequest, readRequest } from "../../../packages/dev/testing/buffer-fetch-request.ts";

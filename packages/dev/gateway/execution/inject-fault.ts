@@ -1,4 +1,4 @@
-import type { Fault } from "./fault-registry.ts";
+import type { Fault } from "./fault.ts";
 
 /** Transport-specific operations for simulating faults. `TResponse` is the response type. */
 export interface FaultTransport<TResponse> {

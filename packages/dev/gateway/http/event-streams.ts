@@ -2,7 +2,7 @@ import { PassThrough } from "node:stream";
 import { setTimeout as delay } from "node:timers/promises";
 import type { GatewayResponse, Reply } from "../encode-reply.ts";
 import { ErrorReply } from "../engine/redis-connection.ts";
-import type { FaultRequest } from "../execution/fault-registry.ts";
+import type { FaultRequest } from "../execution/fault.ts";
 import { runWithFaults } from "../execution/inject-fault.ts";
 import { HttpError } from "./http-error.ts";
 import { decodeSegment } from "./parse-request.ts";

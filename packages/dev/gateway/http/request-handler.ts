@@ -9,7 +9,7 @@ import {
   type ReplyFormat,
 } from "../encode-reply.ts";
 import { EngineUnavailableError } from "../engine/redis-connection.ts";
-import type { Fault } from "../execution/fault-registry.ts";
+import type { Fault } from "../execution/fault.ts";
 import { runWithFaults } from "../execution/inject-fault.ts";
 import { parseStreamCommand, serveStream } from "./event-streams.ts";
 import { HttpError } from "./http-error.ts";
