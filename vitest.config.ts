@@ -1,6 +1,5 @@
 import { readdirSync } from "node:fs";
-import { relative } from "node:path";
-import { fileURLToPath } from "node:url";
+import { join, relative } from "node:path";
 import {
   configDefaults,
   mergeConfig,
@@ -14,14 +13,14 @@ import { filePatterns } from "./test/support/group-patterns.ts";
 import { GROUPS } from "./test/support/groups.mjs";
 import { SlowFilesFirstSequencer } from "./test/support/slow-files-first-sequencer.ts";
 
-const ROOT = fileURLToPath(new URL(".", import.meta.url));
+const ROOT = import.meta.dirname;
 const WITH_TESTS = [...readdirSync(PACKAGES).map((name) => `packages/${name}`), "test", "tools"];
 const BUILT = /(?:^|[\\/])(?:dist|\.next|\.wrangler)(?:$|[\\/])|\.generated\.ts$/;
 
 /** The examples import the package by name, so point those imports at the source. */
 const alias = Object.entries(ENTRIES).map(([subpath, source]) => ({
   find: new RegExp(`^holdfast${subpath.slice(1)}$`),
-  replacement: fileURLToPath(new URL(`packages/${source}`, import.meta.url)),
+  replacement: join(import.meta.dirname, `packages/${source}`),
 }));
 
 const shared = {
@@ -47,7 +46,7 @@ const SECOND_TRIES_IN_REAL_TIME = process.env.CI && !process.env.HOLDFAST_NO_SEC
 const SHARED_PROCESS_GROUPS = ["quick", "timed"];
 
 /** The clone itself may be inside a folder named `packages`. */
-const ROOT_PATTERN = ROOT.replaceAll("\\", "/").replace(/[^\w/]/g, "\\$&");
+const ROOT_PATTERN = RegExp.escape(`${ROOT.replaceAll("\\", "/")}/`);
 
 /**
  * Node loads and runs the source faster than Vitest's module runner does. This is only for CI, because watch mode can't

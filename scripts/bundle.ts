@@ -21,10 +21,6 @@ export async function bundleProgram(
     load: (id) => (id === ENTRY ? program : null),
   };
   const plugins = [...(options.plugins ?? []), entry];
-  const build = await rolldown({ logLevel: "silent", ...options, input: ENTRY, plugins });
-  try {
-    return (await build.generate({ format: "esm", codeSplitting: false, ...output })).output[0].code;
-  } finally {
-    await build.close();
-  }
+  await using build = await rolldown({ logLevel: "silent", ...options, input: ENTRY, plugins });
+  return (await build.generate({ format: "esm", codeSplitting: false, ...output })).output[0].code;
 }

@@ -1,7 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
 import { isBuiltin } from "node:module";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import type { InputOptions, Plugin } from "rolldown";
 import { parseSync } from "rolldown/utils";
 import { bundleProgram } from "./bundle.ts";
@@ -10,7 +9,7 @@ import { ENTRIES, NODE_ONLY, NODE_ONLY_SHARING_CHUNKS } from "./package/entries.
 // Edge code must load without Node's modules and globals. It must also do nothing on import, because Workers limit
 // startup work and bundlers only drop unused code that has no side effects.
 
-const ROOT = fileURLToPath(new URL("..", import.meta.url));
+const ROOT = join(import.meta.dirname, "..");
 const PROTOCOL = join(ROOT, "packages/service/protocol/");
 
 /** Schema constructors, which the lock service calls on import. */
@@ -163,7 +162,7 @@ async function entryProblems(
   return [...(await packageProblems(ROOT, subpaths)), ...(await codeProblems(sources))];
 }
 
-if (process.argv[1] === import.meta.filename) {
+if (import.meta.main) {
   const entries = Object.entries(ENTRIES).filter(
     ([entry]) => !NODE_ONLY.has(entry) && !NODE_ONLY_SHARING_CHUNKS.has(entry),
   );

@@ -107,7 +107,7 @@ To run everything, install it with your package manager and try again:
   if (isCi()) process.exitCode = 1;
 }
 
-if (process.argv[1] === import.meta.filename)
+if (import.meta.main)
   for (const name of process.argv.slice(2)) {
     const systemPackage = SYSTEM_PACKAGES[name];
     if (!systemPackage) throw new Error(`${name} is not one of ${Object.keys(SYSTEM_PACKAGES).join(", ")}`);

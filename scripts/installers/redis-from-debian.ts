@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempDisposableSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { findProgram } from "../../packages/dev/testing/node/redis-process.ts";
@@ -36,21 +36,17 @@ export function unpackFromDebian(home: string): string {
  * update them.
  */
 function unpackPackages(names: readonly string[], folder: string): void {
-  const tempDir = mkdtempSync(join(tmpdir(), "holdfast-apt-"));
-  const [lists, archives] = [join(tempDir, "lists"), join(tempDir, "archives")];
-  const settings = [`Dir::State::Lists=${lists}`, `Dir::Cache=${tempDir}`, "Debug::NoLocking=true"];
+  using tempDir = mkdtempDisposableSync(join(tmpdir(), "holdfast-apt-"));
+  const [lists, archives] = [join(tempDir.path, "lists"), join(tempDir.path, "archives")];
+  const settings = [`Dir::State::Lists=${lists}`, `Dir::Cache=${tempDir.path}`, "Debug::NoLocking=true"];
   const aptArgs = ["-qq", ...settings.flatMap((setting) => ["-o", setting])];
-  try {
-    for (const parent of [lists, archives]) mkdirSync(join(parent, "partial"), { recursive: true });
-    // Don't retry, so an unreachable, unrelated repository doesn't cause delays.
-    runOrThrow("apt-get", [...aptArgs, "-o", "Acquire::Retries=0", "update"]);
-    const downloadOnlyFlags = ["--download-only", "--reinstall", "--no-install-recommends"];
-    runOrThrow("apt-get", [...aptArgs, "install", "--yes", ...downloadOnlyFlags, ...names]);
-    for (const file of readdirSync(archives).filter((name) => name.endsWith(".deb")))
-      runOrThrow("dpkg-deb", ["--extract", join(archives, file), folder]);
-  } finally {
-    rmSync(tempDir, { recursive: true, force: true });
-  }
+  for (const parent of [lists, archives]) mkdirSync(join(parent, "partial"), { recursive: true });
+  // Don't retry, so an unreachable, unrelated repository doesn't cause delays.
+  runOrThrow("apt-get", [...aptArgs, "-o", "Acquire::Retries=0", "update"]);
+  const downloadOnlyFlags = ["--download-only", "--reinstall", "--no-install-recommends"];
+  runOrThrow("apt-get", [...aptArgs, "install", "--yes", ...downloadOnlyFlags, ...names]);
+  for (const file of readdirSync(archives).filter((name) => name.endsWith(".deb")))
+    runOrThrow("dpkg-deb", ["--extract", join(archives, file), folder]);
 }
 
 /** @throws Error if not running as root on Debian, or with apt-get's output if it fails. */

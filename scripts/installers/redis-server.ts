@@ -1,10 +1,9 @@
 import { existsSync, mkdirSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { installFromConda } from "./redis-from-conda.ts";
 import { unpackFromDebian } from "./redis-from-debian.ts";
 
-const NODE_MODULES = fileURLToPath(new URL("../../node_modules", import.meta.url));
+const NODE_MODULES = join(import.meta.dirname, "../../node_modules");
 
 export function serverInstallDir(nodeModules: string = NODE_MODULES): string {
   return join(nodeModules, ".servers");

@@ -22,8 +22,8 @@ export function joinParts(scripts: readonly (readonly Part[])[]): (script: reado
   const successors = new Map<Part, Set<Part | undefined>>();
   for (const parts of scripts)
     for (const [i, part] of parts.entries()) {
-      predecessors.set(part, (predecessors.get(part) ?? new Set()).add(parts[i - 1]));
-      successors.set(part, (successors.get(part) ?? new Set()).add(parts[i + 1]));
+      predecessors.getOrInsert(part, new Set()).add(parts[i - 1]);
+      successors.getOrInsert(part, new Set()).add(parts[i + 1]);
     }
   const canMerge = (first: Part, second: Part) => {
     if (prefixOf(first) !== prefixOf(second)) return false;

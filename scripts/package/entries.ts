@@ -1,6 +1,5 @@
 import { readFileSync } from "node:fs";
 import { join, posix } from "node:path";
-import { fileURLToPath } from "node:url";
 
 /** Maps each workspace export's import specifier to its source in `packages/`. */
 export function workspaceExports(packages: string): Record<string, string> {
@@ -24,7 +23,7 @@ export function entriesIn(packages: string): Record<string, string> {
   return Object.fromEntries(entries);
 }
 
-export const PACKAGES = fileURLToPath(new URL("../../packages", import.meta.url));
+export const PACKAGES = join(import.meta.dirname, "../../packages");
 export const ENTRIES: Readonly<Record<string, string>> = entriesIn(PACKAGES);
 
 /** Node-only entry points. All others also run at the edge and in browsers. */

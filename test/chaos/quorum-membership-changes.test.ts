@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { describe, expect, it, vi } from "vitest";
 import { realRedis } from "../../packages/dev/testing/node/index.ts";
 import {
@@ -84,7 +85,7 @@ describe.skipIf(!realRedis())("the nodes of a quorum change while locks are held
       lease = await next.client.locks.acquire("held", { ttlMs: TTL_MS, renew: true });
       expect(lease.fence).toBeGreaterThan(fence);
       // Wait for all leases acquired with the old node list to expire.
-      await new Promise((resolve) => setTimeout(resolve, MAX_TTL_MS));
+      await sleep(MAX_TTL_MS);
       old = next;
     }
     // A new node is treated as having lost its data.

@@ -2,13 +2,12 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { rolldown } from "rolldown";
 import { afterEach, beforeAll, expect, vi } from "vitest";
 import type { Gateway } from "../../packages/dev/gateway/index.ts";
 import { TOKEN } from "../support/fixture.ts";
 
-const PACKAGES = fileURLToPath(new URL("../../packages", import.meta.url));
+const PACKAGES = join(import.meta.dirname, "../../packages");
 export const WAIT_OPTIONS = { timeout: 15_000, interval: 20 };
 
 export interface StartOptions {

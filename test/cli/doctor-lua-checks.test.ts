@@ -1,5 +1,5 @@
 import { globSync, readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { expect, it } from "vitest";
 import { DUMP_PAYLOADS, keyTtlsCheck } from "../../packages/cli/doctor/checks/key-ttls.ts";
 import { sha1Check } from "../../packages/cli/doctor/checks/required-commands.ts";
@@ -112,7 +112,7 @@ onRealEngine("holdfast doctor on a server whose Lua scripting differs from Redis
 });
 
 it("holdfast doctor checks every RESTORE payload that the Lua scripts use", () => {
-  const packages = fileURLToPath(new URL("../../packages/", import.meta.url));
+  const packages = join(import.meta.dirname, "../../packages/");
   const lua = globSync(`${packages}{sdk,service}/*/lua/**/*.lua`).map((file) => readFileSync(file, "utf8"));
   // A dump ends with its version and a checksum.
   const checksums = (text: string) => new Set(text.match(/\\006\\000(\\\d{3}){8}/g));

@@ -1,8 +1,8 @@
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
 import { request } from "node:http";
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { fileURLToPath } from "node:url";
 import { Redis } from "ioredis";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
@@ -164,7 +164,7 @@ describe("holdfast serve's cluster warning", () => {
 
 it("holdfast serve uses less than 160 MB of memory under load", async () => {
   // Containers run the built CLI. The other tests' bundle is unminified and uses 40 MB more.
-  const program = fileURLToPath(new URL("../../dist/cli.js", import.meta.url));
+  const program = join(import.meta.dirname, "../../dist/cli.js");
   const service = cli.start(["serve", "--port", "0"], {
     env: { HOLDFAST_LOGS: "off", ...overRest() },
     wrapCommand: ([node = "", , ...words]) => [node, program, ...words],

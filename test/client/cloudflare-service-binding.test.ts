@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { afterAll, beforeAll, expect, onTestFinished, test, vi } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
@@ -21,7 +21,7 @@ let serviceCode: string;
 beforeAll(async () => {
   gateway = await startGateway({ port: 0, tokens: TOKEN });
   callerCode = await bundleApp(path("service-binding.ts"));
-  serviceCode = await bundleApp(fileURLToPath(new URL("../../apps/worker/src/index.ts", import.meta.url)));
+  serviceCode = await bundleApp(join(import.meta.dirname, "../../apps/worker/src/index.ts"));
 }, 120_000);
 afterAll(() => gateway.close());
 

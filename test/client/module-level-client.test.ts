@@ -1,4 +1,4 @@
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { startOldestWorkerd } from "../runtimes/oldest-wrangler.ts";
 import { bundleApp } from "../support/bundle-app.ts";
@@ -17,7 +17,7 @@ let service: RunningService;
 let code: string;
 beforeAll(async () => {
   service = await startService({ jwt: [ISSUER] });
-  code = await bundleApp(fileURLToPath(new URL("module-level-client-worker.ts", import.meta.url)));
+  code = await bundleApp(join(import.meta.dirname, "module-level-client-worker.ts"));
 });
 afterAll(() => service[Symbol.asyncDispose]());
 

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from "vitest";
 import { createRandom } from "../../packages/dev/testing/seeded-random.ts";
 import { STALL_MS } from "../support/timing-tolerance.ts";
@@ -73,7 +74,7 @@ describe("the lock service client under network and service failures", () => {
         expect(lease.fence).toBeGreaterThan(last);
         last = lease.fence;
         expect(++inside).toBe(1);
-        await new Promise((resolve) => setTimeout(resolve, 2));
+        await sleep(2);
         inside--;
         grants++;
         await lease.release().catch(() => {});
@@ -118,7 +119,7 @@ describe("the lock service client under network and service failures", () => {
     network.fail({ action: "delay-request", delayMs: 600 });
     await expect(client.tryAcquire(name, { ttlMs: 60_000 })).rejects.toMatchObject({ code: "unavailable" });
     await vi.waitFor(() => expect(network.requests.length).toBe(2), 3000);
-    await new Promise((resolve) => setTimeout(resolve, 700));
+    await sleep(700);
     expect((await service.directLocks.inspect(name)).held).toBe(false);
   });
 

@@ -7,9 +7,9 @@ import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { upstashStore } from "../../packages/sdk/stores/upstash/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { matchesLock } from "../support/match-requests-by-lock.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 
 const once = { attempts: 1, delay: 1 };
-const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
 onEveryEngine("improvements over the original @upstash/lock", (f) => {
   const client = () => new Redis({ url: f.gateway.url, token: TOKEN, enableTelemetry: false });
@@ -35,7 +35,7 @@ onEveryEngine("improvements over the original @upstash/lock", (f) => {
         times: Number.POSITIVE_INFINITY,
         when: matchesLock(id),
       });
-      const back = pause(2000).then(() => f.gateway.faults.clear());
+      const back = sleep(2000).then(() => f.gateway.faults.clear());
       expect(await work()).toBe(true);
       await back;
     };
@@ -81,7 +81,7 @@ onEveryEngine("improvements over the original @upstash/lock", (f) => {
   it("extend() returns false for an expired lock, even for 1 ms", async () => {
     const lock = lockOf(f.name(), { lease: 100 });
     await lock.acquire();
-    await pause(100);
+    await sleep(100);
     expect(await lock.extend(1)).toBe(false);
   });
 

@@ -1,4 +1,4 @@
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { createContext, runInContext } from "node:vm";
 import { beforeAll, expect, it } from "vitest";
 import type * as core from "../../packages/sdk/core/index.ts";
@@ -7,7 +7,7 @@ import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 
 let code: string;
 beforeAll(async () => {
-  const input = fileURLToPath(new URL("../../packages/sdk/core/index.ts", import.meta.url));
+  const input = join(import.meta.dirname, "../../packages/sdk/core/index.ts");
   code = (await bundleApp(input)).replace(/export \{(.*)\};?\s*$/s, (_, names: string) => {
     return `globalThis.holdfast = {${names.replace(/(\w+) as (\w+)/g, "$2: $1")}};`;
   });

@@ -5,7 +5,8 @@ import { Redlock } from "../../packages/sdk/compat/redlock/index.ts";
 import { Lock } from "../../packages/sdk/compat/upstash-lock/index.ts";
 import { type Locks, lockedIfPossible } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { ALWAYS, sleep } from "./fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
+import { ALWAYS } from "./fail-open/outage-and-outcome-helpers.ts";
 import { createHeldLock, polling, untilWaiting } from "./waiting/waiter-and-queue-helpers.ts";
 
 type Wait = (locks: Locks, name: string) => Promise<unknown>;

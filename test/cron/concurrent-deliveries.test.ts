@@ -1,9 +1,8 @@
 import { describe, expect, it, vi } from "vitest";
 import type { CronRunOptions } from "../../packages/sdk/cron/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { cronClient, startRun, throwing } from "./client-helpers.ts";
-
-const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
 onEveryEngine("concurrent and duplicate cron deliveries", (f) => {
   const run = (options: CronRunOptions, fn: () => unknown = () => {}) => cronClient(f).cron.run(options, fn);
@@ -30,9 +29,9 @@ onEveryEngine("concurrent and duplicate cron deliveries", (f) => {
       "runs one of two deliveries that arrive 300 ms apart with different IDs, if the job takes %i ms",
       async (ms) => {
         const job = f.name();
-        const fn = vi.fn(() => pause(ms));
+        const fn = vi.fn(() => sleep(ms));
         const deliver = (laterMs: number) =>
-          pause(laterMs).then(() => run({ job, occurrence: `tick+${laterMs}`, ...terms }, fn));
+          sleep(laterMs).then(() => run({ job, occurrence: `tick+${laterMs}`, ...terms }, fn));
         const outcomes = await Promise.all([0, 300].map(deliver));
         expect(outcomes).toMatchObject([{ outcome: "ran" }, { why: "too-soon" }]);
         expect(fn).toHaveBeenCalledOnce();
@@ -43,9 +42,9 @@ onEveryEngine("concurrent and duplicate cron deliveries", (f) => {
       const job = f.name();
       const long = await startRun(cronClient(f).cron, { job, occurrence: "long", ...terms });
       const deliver = (laterMs: number) =>
-        pause(laterMs).then(() => run({ job, occurrence: `at-${laterMs}`, ...terms }));
+        sleep(laterMs).then(() => run({ job, occurrence: `at-${laterMs}`, ...terms }));
       const outcomes = Promise.all([1200, 1500, 2700, 3000].map(deliver));
-      await pause(3500);
+      await sleep(3500);
       long.end();
       expect((await outcomes).map(({ outcome }) => outcome)).toEqual(["ran", "skipped", "ran", "skipped"]);
     });

@@ -4,8 +4,8 @@ import { withQStash } from "../../packages/sdk/cron/platforms/index.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { cronClient, startRun } from "./client-helpers.ts";
-import { sleep } from "./platforms/slow-job-stub.ts";
 
 /** Renews rarely, so that hours pass quickly. */
 const ttlMs = 30 * MINUTE_MS;

@@ -2,9 +2,8 @@ import { expect, inject, it } from "vitest";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { STALL_MS } from "../support/timing-tolerance.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { cronClient, startRun } from "./client-helpers.ts";
-
-const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
 onEveryEngine("maxRequests", (f) => {
   // Cloudflare's Cron Trigger limits. In real time, a minute is shortened to a second.
@@ -15,7 +14,7 @@ onEveryEngine("maxRequests", (f) => {
   async function warmClient() {
     const client = cronClient(f);
     const ttlMs = 100 + STALL_MS;
-    await client.cron.run({ job: f.name(), occurrence: "a", ttlMs }, () => pause(2 * ttlMs));
+    await client.cron.run({ job: f.name(), occurrence: "a", ttlMs }, () => sleep(2 * ttlMs));
     await client.once(f.name(), () => {});
     client.network.clear();
     return client;
@@ -25,7 +24,7 @@ onEveryEngine("maxRequests", (f) => {
     const job = f.name();
     const { cron, network } = await warmClient();
     const other = await startRun(cronClient(f).cron, { job, occurrence: "a" });
-    void pause(4.5 * minute()).then(other.end);
+    void sleep(4.5 * minute()).then(other.end);
     const options = {
       job,
       occurrence: "b",
@@ -35,7 +34,7 @@ onEveryEngine("maxRequests", (f) => {
     } as const;
     const outcome = await cron.run(options, async ({ attempt, signal }) => {
       if (attempt < 3) throw new Error("not yet");
-      await pause(9 * minute());
+      await sleep(9 * minute());
       return signal.aborted;
     });
     expect(outcome).toMatchObject({ outcome: "ran", attempt: 3, result: false });
@@ -48,7 +47,7 @@ onEveryEngine("maxRequests", (f) => {
     const began = gate();
     const first = cronClient(f).once(key, async () => {
       began.open();
-      await pause(4.5 * minute());
+      await sleep(4.5 * minute());
       return "done";
     });
     await began.opened;

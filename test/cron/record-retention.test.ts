@@ -1,14 +1,12 @@
 import { expect, it } from "vitest";
 import { jobKeys, taskKeys } from "../../packages/sdk/runs/commands/redis-key-names.ts";
 import { onEveryEngine } from "../support/fixture.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { cronClient, startRun } from "./client-helpers.ts";
 
 const MINUTE_MS = 60_000;
 const WEEK_MS = 7 * 86_400_000;
 const SCHEDULED_AT = Date.UTC(2026, 0, 1);
-
-/** These tests run in virtual time. */
-const passTime = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
 onEveryEngine("the records of a cron job", (f) => {
   const ttlOf = async (key = "") => Number(await f.gateway.command("PTTL", key));
@@ -24,7 +22,7 @@ onEveryEngine("the records of a cron job", (f) => {
   ])("keep a success for keepForMs after it ends, and at most a minute more (%j)", async (example) => {
     const { keepForMs, runMs, extraMs } = example;
     const options = { job: f.name(), occurrence: new Date(SCHEDULED_AT), keepForMs };
-    await cronClient(f).cron.run(options, () => passTime(runMs));
+    await cronClient(f).cron.run(options, () => sleep(runMs));
     expect(await taskTtl(options.job, options.occurrence)).toBeCloseTo(keepForMs + extraMs, -2);
   });
 
@@ -50,7 +48,7 @@ onEveryEngine("the records of a cron job", (f) => {
     const run = await startRun(cron, { job, occurrence, metadata: { by: "a" } });
     const [running] = await cron.history(job);
     expect(running).toMatchObject({ state: "running", scheduledAt });
-    await passTime(1000);
+    await sleep(1000);
     run.end();
     await run.outcome;
     expect(await cron.history(job)).toMatchObject([
@@ -75,7 +73,7 @@ onEveryEngine("the records of a cron job", (f) => {
     await cron.run({ job, occurrence: "before" }, () => {});
     await f.gateway.command("DEL", key ?? "");
     await cron.run({ job, occurrence: "soon after" }, () => {});
-    await passTime(15 * MINUTE_MS + 1000);
+    await sleep(15 * MINUTE_MS + 1000);
     await cron.run({ job, occurrence: "later" }, () => {});
     expect(await ttlOf(key)).toBeGreaterThan(0);
   });

@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { createLocks, type Lease, restStore } from "../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../packages/sdk/cron/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { read } from "./fault-injection/code-samples.ts";
-import { sleep } from "./fault-injection/mock-external-service.ts";
 
 // Runs "Work that blocks the thread" in docs/concepts/leases.md at both ends of its range.
 

@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { sleep } from "./fault-injection/mock-external-service.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { compileSample, useNewNamespace } from "./recipe-helpers.ts";
 
 const [CALLERS, ROUND_TRIP_MS, HTML] = [20, 50, "<p>home</p>"];

@@ -1,15 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
-import {
-  ALL_SERVED,
-  CALLERS,
-  HTML,
-  MAX_REQUESTS,
-  never,
-  RENDER_MS,
-  sleep,
-  useCachedSite,
-} from "./cached-site.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
+import { ALL_SERVED, CALLERS, HTML, MAX_REQUESTS, never, RENDER_MS, useCachedSite } from "./cached-site.ts";
 
 onEveryEngine("the cache stampede sample, with a process for each caller", (f) => {
   const startSite = useCachedSite(f);

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
-import { ALL_SERVED, HTML, RENDER_MS, sleep, useCachedSite } from "./cached-site.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
+import { ALL_SERVED, HTML, RENDER_MS, useCachedSite } from "./cached-site.ts";
 
 onEveryEngine("the cache stampede sample", (f) => {
   const startSite = useCachedSite(f);

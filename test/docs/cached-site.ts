@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, vi } from "vitest";
 import { type Fixture, TOKEN } from "../support/fixture.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { writePageModules } from "./write-snippet-modules.ts";
 
-export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 export const never = () => new Promise<never>(() => {});
 const ROUND_TRIP_MS = 50;
 export const RENDER_MS = 3000;

@@ -2,13 +2,13 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import worker from "../../examples/recipes/src/polling/cloudflare.ts";
 import { GET } from "../../examples/recipes/src/polling/vercel.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 
 // Runs the polling examples for Cloudflare and Vercel with a fake clock.
 
 const MINUTE_MS = 60_000;
 const POLL_URL = "https://feeds.test/poll";
 const SECRET = "0123456789abcdef";
-const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 onEveryEngine("the polling examples", (f) => {
   let polls: number;

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { sleep } from "./fault-injection/mock-external-service.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { Caller, SECRET } from "./fault-injection/simulated-callers.ts";
 import { loadSample, startRecipe, useNewNamespace } from "./recipe-helpers.ts";
 

@@ -1,7 +1,7 @@
 import type { Hono } from "hono";
 import { vi } from "vitest";
 import { MINUTE_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
-import { sleep } from "./fault-injection/mock-external-service.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { loadSample } from "./recipe-helpers.ts";
 
 /** The Hono guide's sample, with a handler that calls `work` and a lock that uses `lockOptions`. */

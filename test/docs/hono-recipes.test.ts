@@ -2,7 +2,7 @@ import { HTTPException } from "hono/http-exception";
 import { expect, it, vi } from "vitest";
 import { MINUTE_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { sleep } from "./fault-injection/mock-external-service.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { countRunsWithSecondOrder, DAY_LONG_LOCK, post, startSlowOrders } from "./hono-orders-app.ts";
 import { loadSample, useNewNamespace } from "./recipe-helpers.ts";
 

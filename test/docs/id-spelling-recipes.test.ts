@@ -1,7 +1,8 @@
 import { describe, expect, it, vi } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { loadRecipe } from "./fault-injection/load-recipe.ts";
-import { PROVIDER_URL, Provider, sleep } from "./fault-injection/mock-external-service.ts";
+import { PROVIDER_URL, Provider } from "./fault-injection/mock-external-service.ts";
 import { RECIPES, type RecipeSpec } from "./fault-injection/recipe-guarantees.ts";
 import { type Call, Caller } from "./fault-injection/simulated-callers.ts";
 import { startRecipe, useNewNamespace } from "./recipe-helpers.ts";

@@ -1,8 +1,9 @@
 import { expect, it, vi } from "vitest";
 import { DAY_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine } from "../support/fixture.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { loadRecipe } from "./fault-injection/load-recipe.ts";
-import { PROVIDER_URL, sleep } from "./fault-injection/mock-external-service.ts";
+import { PROVIDER_URL } from "./fault-injection/mock-external-service.ts";
 import { RECIPES, type RecipeSpec } from "./fault-injection/recipe-guarantees.ts";
 import { Caller } from "./fault-injection/simulated-callers.ts";
 import { startRecipe, useNewNamespace } from "./recipe-helpers.ts";

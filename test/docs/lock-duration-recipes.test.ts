@@ -3,7 +3,7 @@ import { createLocks, type Lease } from "../../packages/sdk/core/index.ts";
 import { HOUR_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { adjustableClock, onEveryEngine } from "../support/fixture.ts";
-import { sleep } from "./fault-injection/mock-external-service.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { loadSample, QUIET, runInlineCall, useEmptyDatabase } from "./recipe-helpers.ts";
 
 const DEBOUNCE = "examples/recipes/src/debounce/debounce.ts";

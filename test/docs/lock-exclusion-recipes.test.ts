@@ -1,8 +1,8 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { createLocks } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { startVirtualGateway } from "../support/virtual-time/socketless-gateway.ts";
-import { sleep } from "./fault-injection/mock-external-service.ts";
 import { loadSample, QUIET, useEmptyDatabase } from "./recipe-helpers.ts";
 
 const quorumModule = await loadSample("quorum-create-locks");

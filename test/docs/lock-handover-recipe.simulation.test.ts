@@ -1,7 +1,7 @@
 import { expect, it, vi } from "vitest";
 import { createLocks, type Lease, restStore } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { sleep } from "./fault-injection/mock-external-service.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { loadSample, QUIET, useEmptyDatabase } from "./recipe-helpers.ts";
 
 const sample = await loadSample("locks-adopt");

@@ -1,12 +1,11 @@
 import { existsSync, globSync, readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { dirname, join, normalize } from "node:path";
-import { fileURLToPath } from "node:url";
 import { describe, expect, it } from "vitest";
 import { INSTALL_PAGES, withInstallFromNpm } from "../../scripts/package/adapt-docs-for-npm.mjs";
 import { blocksOf, examplesOf } from "./markdown-code-blocks.ts";
 
-const ROOT = fileURLToPath(new URL("../..", import.meta.url));
+const ROOT = join(import.meta.dirname, "../..");
 const CODE = /^ *(`{3,})[\s\S]*?^ *\1$|`[^`\n]*`/gm;
 const LINK = /\]\((?!\w+:)([^)\s#]*)(?:#([^)\s]+))?\)/g;
 

@@ -1,12 +1,12 @@
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { writePageModules } from "./write-snippet-modules.ts";
 
 // Runs the lock guides' modules and examples verbatim under virtual time. worker-recipes.test.ts covers the Workers modules.
 
 const { path } = writePageModules(["docs/guides/without-the-lock.md", "docs/guides/sharing.md"]);
-const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const LAMBDA_EXAMPLE = join(import.meta.dirname, "../../examples/aws-lambda/src/handler.ts");
 const EXAMPLES = join(import.meta.dirname, "../../examples/recipes/src");
 

@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import { createLocks, type Lease } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
-import { sleep } from "./fault-injection/mock-external-service.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { loadSample, QUIET, useEmptyDatabase } from "./recipe-helpers.ts";
 
 const sample = await loadSample("resource-pool");

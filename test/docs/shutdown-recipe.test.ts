@@ -1,7 +1,7 @@
 import { createServer } from "node:http";
 import { expect, it, vi } from "vitest";
 import { onEveryEngine } from "../support/fixture.ts";
-import { sleep } from "./fault-injection/mock-external-service.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { mockEnvironment } from "./fault-injection/platform-mocks.ts";
 import { Caller } from "./fault-injection/simulated-callers.ts";
 import { Shutdown } from "./fault-injection/simulated-shutdown.ts";

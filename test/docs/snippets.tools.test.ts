@@ -2,7 +2,6 @@ import { globSync } from "node:fs";
 import { mkdir, mkdtemp, readFile, realpath, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { installedPath, installPackage } from "../support/install-package.ts";
 import { type Block, blocksOf, examplesOf, librariesOf } from "./markdown-code-blocks.ts";
@@ -12,7 +11,7 @@ import { snippetFileName, useSnippetRunner } from "./snippet-runner.ts";
 // Compiles each page's code and linked examples, and runs its snippets. Each page gets a fresh folder with the packed
 // package and the libraries it tells readers to install.
 
-const ROOT = fileURLToPath(new URL("../..", import.meta.url));
+const ROOT = join(import.meta.dirname, "../..");
 const reader = useSnippetRunner();
 
 /** The Deno, Netlify, and Supabase apps are type-checked in their own projects, in `test/package/install`. */

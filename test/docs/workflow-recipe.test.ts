@@ -1,5 +1,6 @@
 import { expect, it, onTestFinished, vi } from "vitest";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { loadRecipe } from "./fault-injection/load-recipe.ts";
 import { writePageModules } from "./write-snippet-modules.ts";
 
@@ -13,7 +14,6 @@ const startPatientServer = await loadRecipe("workflow-lock", {
   call: undefined,
   edits: { "limit: 20": "limit: 40" },
 });
-const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const IMPORT_URL = "https://importer.test";
 const MINUTE_MS = 60_000;
 

@@ -1,10 +1,10 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdir, mkdtemp, realpath, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { mkdir, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished, vi } from "vitest";
 import { installedPath, installPackage, userEnvironment } from "../support/install-package.ts";
+import { tempFolder } from "../support/temp-folder.ts";
 
 export const WAIT_OPTIONS = { timeout: 50_000 };
 
@@ -18,8 +18,8 @@ const OFFLINE_ENV = {
 
 /** Creates a project with these files and the packed package. It's deleted after the test. */
 export async function createProject(files: Readonly<Record<string, string>>) {
-  const cwd = await realpath(await mkdtemp(join(tmpdir(), "holdfast-guide-")));
-  onTestFinished(() => rm(cwd, { recursive: true, force: true }));
+  const { path: cwd, remove } = tempFolder("guide");
+  onTestFinished(remove);
   await installPackage(cwd, ["vitest", "wrangler"]);
   for (const [path, text] of Object.entries({ "package.json": '{ "type": "module" }', ...files })) {
     await mkdir(dirname(join(cwd, path)), { recursive: true });

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { afterAll } from "vitest";
 import { blocksOf } from "./markdown-code-blocks.ts";
@@ -8,8 +8,8 @@ import { blocksOf } from "./markdown-code-blocks.ts";
  * snippets.tools.test.ts checks their types.
  */
 export function writePageModules(pages: readonly string[]) {
-  const folder = mkdtempSync(join(import.meta.dirname, ".snippets-"));
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  const { path: folder, remove } = mkdtempDisposableSync(join(import.meta.dirname, ".snippets-"));
+  afterAll(remove);
   const write = (name: string, code: string) => {
     writeFileSync(join(folder, name), code);
     return join(folder, name);

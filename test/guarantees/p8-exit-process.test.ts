@@ -1,11 +1,11 @@
 import { execFile } from "node:child_process";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, it } from "vitest";
 import { onRealEngine, TOKEN } from "../support/fixture.ts";
 
 const run = promisify(execFile);
-const core = fileURLToPath(new URL("../../packages/sdk/core/index.ts", import.meta.url));
+const core = join(import.meta.dirname, "../../packages/sdk/core/index.ts");
 
 onRealEngine("P8 a process that uses locks", (f) => {
   /** Returns the output of each program, and how many milliseconds its process stayed alive after its last line. */

@@ -1,16 +1,15 @@
 import { describe, expect, it } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { callerOf } from "./payment-app.ts";
 import { LOCKED_WRAPPERS, WRAPPERS } from "./wrappers.ts";
-
-const advance = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Streams `0123`, unless `shouldStop` ends it early. Either way, the stream closes without an error. */
 function streamRows(rowMs: number, shouldStop: (row: number) => boolean): Response {
   async function start(controller: ReadableStreamDefaultController): Promise<void> {
     for (let row = 0; row < 4; row++) {
-      await advance(rowMs);
+      await sleep(rowMs);
       if (shouldStop(row)) break;
       controller.enqueue(new TextEncoder().encode(String(row)));
     }

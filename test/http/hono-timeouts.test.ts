@@ -8,19 +8,19 @@ import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency } from "../../packages/sdk/http/hono/index.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { byToken, callerOf } from "./payment-app.ts";
 
 // Middleware may roll back a request that timed out, so a retry must never get the handler's late success.
 
 const timeoutMs = 1000;
 const NOT_KEPT = "409 answer-not-kept";
-const advance = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const throw408 = timeout(timeoutMs, () => new HTTPException(408, { message: "too slow" }));
 const throw503 = timeout(timeoutMs, () => new HTTPException(503, { message: "too slow" }));
 const returnAfterTimeout =
   (status: number): MiddlewareHandler =>
   (_, next) =>
-    Promise.race([next(), advance(timeoutMs).then(() => new Response("too slow", { status }))]);
+    Promise.race([next(), sleep(timeoutMs).then(() => new Response("too slow", { status }))]);
 
 onEveryEngine("a retry after a timeout in Hono", (fixture) => {
   const guard = (options = {}) =>
@@ -37,10 +37,10 @@ onEveryEngine("a retry after a timeout in Hono", (fixture) => {
   /** Retries once the first handler has outlasted the timeout and finished. */
   async function retryAfterTimeout(middleware: MiddlewareHandler[]) {
     const respond = async (c: Context) => c.text("paid", 201);
-    const pay = vi.fn(respond).mockImplementationOnce((c) => advance(2 * timeoutMs).then(() => respond(c)));
+    const pay = vi.fn(respond).mockImplementationOnce((c) => sleep(2 * timeoutMs).then(() => respond(c)));
     const send = createCaller(middleware, pay);
     expect(await send()).toMatch(/^(408|503|504) /);
-    await advance(2 * timeoutMs);
+    await sleep(2 * timeoutMs);
     return { summary: await send(), runs: pay.mock.calls.length };
   }
 
@@ -89,10 +89,10 @@ onEveryEngine("a retry after a timeout in Hono", (fixture) => {
   ])(
     "gets 409 if %s fires in slow middleware after the handler has succeeded",
     async (_, createMiddleware) => {
-      const commitSlowly: MiddlewareHandler = (_, next) => next().finally(() => advance(2 * timeoutMs));
+      const commitSlowly: MiddlewareHandler = (_, next) => next().finally(() => sleep(2 * timeoutMs));
       const send = createCaller([...createMiddleware(), commitSlowly], (c) => c.text("paid", 201));
       expect(await send()).toMatch(/^504 /);
-      await advance(2 * timeoutMs);
+      await sleep(2 * timeoutMs);
       expect(await send()).toBe(NOT_KEPT);
     },
   );
@@ -139,7 +139,7 @@ onEveryEngine("a retry after a timeout in Hono", (fixture) => {
     const send = createCaller([timeout(timeoutMs), guard({ waitMs: 20_000 })], pay);
     expect(await Promise.all([send(), send()])).toEqual(["504 Gateway Timeout", "504 Gateway Timeout"]);
     finish.open();
-    await advance(3000);
+    await sleep(3000);
     expect(pay).toHaveBeenCalledOnce();
     expect(await send()).toBe("201 paid");
   });

@@ -10,14 +10,14 @@ import { idempotency, lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { byToken, callerOf } from "./payment-app.ts";
 
 // `lockRoute` wraps its handler, so no middleware can release the lock while the handler or its stream is running.
 
-const advance = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const handwrittenTimeout: MiddlewareHandler = (_, next) =>
-  Promise.race([next(), advance(1000).then(() => new Response("too slow", { status: 408 }))]);
-const slowAudit: MiddlewareHandler = (_, next) => next().finally(() => advance(2000));
+  Promise.race([next(), sleep(1000).then(() => new Response("too slow", { status: 408 }))]);
+const slowAudit: MiddlewareHandler = (_, next) => next().finally(() => sleep(2000));
 
 it.each([[[]], [[{ store: memoryStore() }]]])(
   "lockRoute throws with its usage if it has no handler (%#)",
@@ -112,7 +112,7 @@ onEveryEngine("lockRoute after other middleware", (fixture) => {
     const finish = gate();
     const { send, isHeld } = createRoute(createMiddleware(), (c) => stream(c, () => finish.opened));
     const first = send();
-    await advance(3000);
+    await sleep(3000);
     expect(await isHeld()).toBe(true);
     finish.open();
     await first;
@@ -158,7 +158,7 @@ onEveryEngine("lockRoute with a slow release", (fixture) => {
     let currentDelayMs = 0;
     const { locks } = fixture.client({
       timeoutMs: 10_000,
-      fetch: (...request) => advance(currentDelayMs).then(() => fetch(...request)),
+      fetch: (...request) => sleep(currentDelayMs).then(() => fetch(...request)),
     });
     const app = new Hono().onError((error, c) =>
       error instanceof HTTPException ? error.getResponse() : c.text(error.message, 500),
@@ -197,7 +197,7 @@ onEveryEngine("lockRoute with a slow release", (fixture) => {
   });
 
   it("returns 503 if the handler outlasted maxHoldMs", async () => {
-    const { summary } = await sendWithDelay(3000, (c) => advance(1500).then(() => c.body(null, 204)), {
+    const { summary } = await sendWithDelay(3000, (c) => sleep(1500).then(() => c.body(null, 204)), {
       maxHoldMs: 1000,
     });
     expect(summary).toBe("503 lost");

@@ -3,14 +3,14 @@ import { expect, it, vi } from "vitest";
 import { type Lease, LockLostError } from "../../packages/sdk/core/index.ts";
 import { lockRoute } from "../../packages/sdk/http/hono/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 
 const MB = 1_048_576;
 const EVENTS = { "content-type": "text/event-stream" };
-const advance = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 onEveryEngine("lockRoute with a streamed response", (f) => {
   /** Delays the release, so an assertion would see the lock held unless the release is awaited. */
-  const slowFetch: typeof fetch = (...request) => advance(200).then(() => fetch(...request));
+  const slowFetch: typeof fetch = (...request) => sleep(200).then(() => fetch(...request));
 
   /** Sends a request whose response starts with a chunk of `bytes`. The test writes the rest. */
   async function start(headers: Record<string, string>, bytes: number) {
@@ -33,7 +33,7 @@ onEveryEngine("lockRoute with a streamed response", (f) => {
     const { locks } = f.client();
     async function loseLease(): Promise<void> {
       await locks.forceRelease(name);
-      await advance(30_000);
+      await sleep(30_000);
       expect((await granted.promise).signal.reason).toBeInstanceOf(LockLostError);
     }
     const isHeld = async () => (await locks.inspect(name)).held;
@@ -91,7 +91,7 @@ onEveryEngine("lockRoute with a streamed response", (f) => {
   it("releases the lock if nobody reads the body, and keeps the body readable for later", async () => {
     const { response, source, isHeld } = await start({}, 2 * MB);
     source.close();
-    await advance(15_000);
+    await sleep(15_000);
     expect(await isHeld()).toBe(false);
     expect((await response.arrayBuffer()).byteLength).toBe(2 * MB);
   });
@@ -101,7 +101,7 @@ onEveryEngine("lockRoute with a streamed response", (f) => {
     for (let i = 0; i < 100; i++) source.enqueue(chunk);
     source.close();
     client.abort();
-    await advance(15_000);
+    await sleep(15_000);
     expect(await isHeld()).toBe(false);
   });
 });

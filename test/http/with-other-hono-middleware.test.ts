@@ -7,11 +7,11 @@ import { expect, it, vi } from "vitest";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { idempotency } from "../../packages/sdk/http/hono/index.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { type AppOptions, byToken, createPaymentApp, summarize, summarizeError } from "./payment-app.ts";
 
 type Around = NonNullable<AppOptions["around"]>;
 
-const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 const validate = validator("json", (body, c) => (body.bad ? c.text("bad", 400) : body)) as MiddlewareHandler;
 const PATIENCE = { timeout: 15_000, interval: 250 };
 
@@ -108,7 +108,7 @@ onEveryEngine("idempotency() combined with other Hono middleware", (fixture) => 
       const audit: MiddlewareHandler = async (c, next) => {
         await next();
         if (c.finalized) logged.push(await c.res.clone().text());
-        await pause(20);
+        await sleep(20);
       };
       const { send } = payments((guard) => (where === "before" ? [audit, guard] : [guard, audit]));
       const response = await send();

@@ -1,4 +1,4 @@
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
@@ -21,7 +21,7 @@ describe("the Hono middleware in workerd", () => {
   const hanging: (() => void)[] = [];
 
   beforeAll(async () => {
-    code = await bundleApp(fileURLToPath(new URL("hono-worker-app.ts", import.meta.url)));
+    code = await bundleApp(join(import.meta.dirname, "hono-worker-app.ts"));
     gateway = await startGateway({ port: 0, tokens: TOKEN });
     stack.defer(() => gateway.close());
     const effects = await serve((request, response) => {

@@ -4,8 +4,7 @@ import { createOnce, type OnceRun } from "../../packages/sdk/cron/index.ts";
 import { cronClient } from "../cron/client-helpers.ts";
 import { gate } from "../support/event-order.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-
-const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+import { sleep } from "../support/virtual-time/sleep.ts";
 
 onEveryEngine("once() under database and network failures", (f) => {
   /** Starts a call that lasts until `end` is called. */

@@ -1,6 +1,6 @@
 import { expect, it, vi } from "vitest";
 import type { OnceOptions } from "../../packages/sdk/once/index.ts";
-import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { inBothRequestModes } from "./request-mode-helpers.ts";
 
 const DAY_MS = 86_400_000;

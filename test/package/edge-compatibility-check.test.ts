@@ -1,27 +1,21 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { afterEach, describe, expect, it } from "vitest";
+import { describe, expect, it } from "vitest";
 import { codeProblems, packageProblems } from "../../scripts/check-edge-safe.ts";
+import { tempFolder } from "../support/temp-folder.ts";
 
 // `npm run check:edge` checks the package itself.
 
 describe("the edge runtime compatibility check", () => {
-  const folders: string[] = [];
-  afterEach(() => {
-    for (const folder of folders.splice(0)) rmSync(folder, { recursive: true });
-  });
-
   async function problemsOf(code: string, manifest: object = {}): Promise<string[]> {
-    const folder = mkdtempSync(join(tmpdir(), "holdfast-edge-"));
-    folders.push(folder);
-    mkdirSync(join(folder, "dist"));
-    writeFileSync(join(folder, "dist/index.js"), code);
+    using folder = tempFolder("edge");
+    mkdirSync(join(folder.path, "dist"));
+    writeFileSync(join(folder.path, "dist/index.js"), code);
     const exports = { ".": "./dist/index.js" };
     const whole = { name: "sample", type: "module", sideEffects: false, exports, ...manifest };
-    writeFileSync(join(folder, "package.json"), JSON.stringify(whole));
-    const problems = await packageProblems(folder);
-    return [...problems, ...(await codeProblems([join(folder, "dist/index.js")]))];
+    writeFileSync(join(folder.path, "package.json"), JSON.stringify(whole));
+    const problems = await packageProblems(folder.path);
+    return [...problems, ...(await codeProblems([join(folder.path, "dist/index.js")]))];
   }
 
   it("accepts code that mentions Node.js globals only in comments, strings, and local names", async () => {

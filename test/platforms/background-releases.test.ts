@@ -1,11 +1,11 @@
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { bundleApp } from "../support/bundle-app.ts";
 import { deployedCompatibility } from "../support/start-built-worker.ts";
 import { startWorkerd } from "../support/workerd.ts";
 
 it("in a Worker, a lock call doesn't hang after background releases finish out of order", async () => {
-  const code = await bundleApp(fileURLToPath(new URL("background-releases-worker.ts", import.meta.url)));
+  const code = await bundleApp(join(import.meta.dirname, "background-releases-worker.ts"));
   const worker = await startWorkerd({
     name: "releases",
     modules: new Map([["index.js", code]]),

@@ -1,5 +1,5 @@
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import { createLocks, foundQuorum, restStore } from "../../packages/sdk/core/index.ts";
@@ -24,7 +24,7 @@ describe("a Worker that shares a module-level locks client between requests", ()
     [gateway] = nodes as [Gateway];
     await foundQuorum(nodes.map(({ url }) => restStore({ url, token: TOKEN })));
     service = await startService();
-    const code = await bundleApp(fileURLToPath(new URL("module-scope-client-worker.ts", import.meta.url)));
+    const code = await bundleApp(join(import.meta.dirname, "module-scope-client-worker.ts"));
     worker = await startWorkerd({
       name: "kept",
       modules: new Map([["index.js", code]]),
@@ -89,7 +89,7 @@ describe("a Worker that shares a module-level locks client between requests", ()
     );
     expect(await Promise.all([ask("lead"), ask("lead")])).toEqual(Array(2).fill(expect.any(Number)));
     const waits = [ask("latch"), ask("latch")];
-    await new Promise((resolve) => setTimeout(resolve, 300));
+    await sleep(300);
     expect(await ask("countDown")).toBe(0);
     expect(await Promise.all(waits)).toEqual(["open", "open"]);
     expect(await waitersOf("order")).toBe(0);

@@ -2,7 +2,6 @@ import { type ChildProcess, fork, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { SignJWT } from "jose";
 import { vi } from "vitest";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
@@ -125,7 +124,7 @@ export interface AppProcess extends App {
   end(signal: NodeJS.Signals): Promise<void>;
 }
 
-const EXAMPLES_DIR = fileURLToPath(new URL("../../examples", import.meta.url));
+const EXAMPLES_DIR = join(import.meta.dirname, "../../examples");
 
 export const examplePath = (name: string): string => join(EXAMPLES_DIR, name);
 
@@ -200,7 +199,7 @@ export interface LambdaFunction {
  * @param file - The bundle that exports `handler`.
  */
 export function lambdaFunction(file: string, env: Record<string, string>): LambdaFunction {
-  const script = fileURLToPath(new URL("lambda-environment-emulator.ts", import.meta.url));
+  const script = join(import.meta.dirname, "lambda-environment-emulator.ts");
   const frozenInstances: ChildProcess[] = [];
   const instances: ChildProcess[] = [];
 

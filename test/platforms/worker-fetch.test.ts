@@ -1,4 +1,4 @@
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { brotliCompressSync, deflateSync, gzipSync } from "node:zlib";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
@@ -33,7 +33,7 @@ beforeAll(async () => {
       response.writeHead(200, { "content-encoding": encoding, "content-length": body.length }).end(body);
     else void forceReleaseEveryLock();
   });
-  code = await bundleApp(fileURLToPath(new URL("worker-fetch-worker.ts", import.meta.url)));
+  code = await bundleApp(join(import.meta.dirname, "worker-fetch-worker.ts"));
 });
 afterAll(async () => {
   await origin?.stop();

@@ -1,5 +1,5 @@
 import type { Store } from "../../packages/sdk/core/index.ts";
-import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 
 /**
  * One caller's network. Requests can overtake each other, as on separate connections, and a request that was sent still

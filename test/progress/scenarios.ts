@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from "vitest";
 import { createRandom } from "../../packages/dev/testing/seeded-random.ts";
-import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
 import { PROPERTY_SEED } from "../support/property-seed.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { CALLS, type Call, type Clients, type Work } from "./calls.ts";
 import { Link } from "./link.ts";
 

@@ -1,5 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it, vi } from "vitest";
 import { z } from "zod";
@@ -10,11 +9,12 @@ import { checkJob } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { escapeInvisible } from "../../packages/service/dashboard/site/components/formatters.ts";
 import { readQuery } from "../../packages/service/server/validate-input.ts";
 import { isSuperlinear, type LongRun } from "../support/regex-growth.ts";
+import { tempFolder } from "../support/temp-folder.ts";
 
 // Covers what linear-patterns.sequential.test.ts can't see: loops, libraries, and patterns that are built at run time.
 
-const folder = mkdtempSync(join(tmpdir(), "holdfast-long-runs-"));
-afterAll(() => rmSync(folder, { recursive: true, force: true }));
+const { path: folder, remove } = tempFolder("long-runs");
+afterAll(remove);
 
 function loadFile(text: string): void {
   const file = join(folder, "connection.env");

@@ -1,17 +1,8 @@
-import {
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from "node:fs";
-import { tmpdir } from "node:os";
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { type OutputOptions, type RolldownOptions, rolldown } from "rolldown";
 import { installPackage } from "../support/install-package.ts";
+import { tempFolder } from "../support/temp-folder.ts";
 
 /** An app with the packages installed as published, plus its bundles. */
 export interface App extends Disposable {
@@ -26,19 +17,18 @@ export interface App extends Disposable {
   readonly script: string;
 }
 
-const HERE = dirname(fileURLToPath(import.meta.url));
 /** The Redis clients that the adapters support. */
 const REDIS_CLIENTS = ["@upstash/redis", "ioredis", "redis"];
 
 /** Requires the packages to be built first. */
 export async function buildApp(): Promise<App> {
-  const folder = mkdtempSync(join(tmpdir(), "holdfast-runtimes-"));
+  const { path: folder, remove } = tempFolder("runtimes");
   try {
     await installPackage(folder);
     // Link the latest client versions, which are installed in this folder.
     for (const name of REDIS_CLIENTS) {
       mkdirSync(dirname(join(folder, "node_modules", name)), { recursive: true });
-      symlinkSync(join(HERE, "node_modules", name), join(folder, "node_modules", name));
+      symlinkSync(join(import.meta.dirname, "node_modules", name), join(folder, "node_modules", name));
     }
     writeFileSync(
       join(folder, "package.json"),
@@ -47,7 +37,9 @@ export async function buildApp(): Promise<App> {
 
     // Only strips types. Package imports stay external.
     const source = join(folder, "source");
-    const input = ["process", "worker", "global"].map((host) => join(HERE, "hosts", `${host}.ts`));
+    const input = ["process", "worker", "global"].map((host) =>
+      join(import.meta.dirname, "hosts", `${host}.ts`),
+    );
     await bundle({ input, external: (id) => /^[@\w]/.test(id) }, { dir: source });
 
     const worker = join(folder, "worker");
@@ -65,10 +57,10 @@ export async function buildApp(): Promise<App> {
       worker: readModules(worker, "worker.js"),
       page,
       script,
-      [Symbol.dispose]: () => rmSync(folder, { recursive: true }),
+      [Symbol.dispose]: remove,
     };
   } catch (error) {
-    rmSync(folder, { recursive: true });
+    remove();
     throw error;
   }
 }

@@ -1,15 +1,15 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { Agent, request } from "node:http";
+import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
-import { fileURLToPath } from "node:url";
 import { expect, it, onTestFinished } from "vitest";
 import { bunFile } from "./executables.ts";
 
 // On Bun, a `ServerResponse` that's constructed from a real request takes over its connection.
 
-const SERVER_SCRIPT = fileURLToPath(new URL("../http/adapters/bodyless-post-server.ts", import.meta.url));
+const SERVER_SCRIPT = join(import.meta.dirname, "../http/adapters/bodyless-post-server.ts");
 
 it.each(["Express", "Fastify"])(
   "idempotent() in %s on Bun responds through middleware and keeps the connection usable if a POST has no body",

@@ -1,11 +1,11 @@
 import { execFileSync } from "node:child_process";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { expect, it } from "vitest";
 import { bundleApp } from "../support/bundle-app.ts";
 
 // Older Node versions garbage-collect an `AbortSignal.timeout` that only `AbortSignal.any` references, so it never fires.
 
-const pathOf = (file: string) => fileURLToPath(new URL(file, import.meta.url));
+const pathOf = (file: string) => join(import.meta.dirname, file);
 
 it("the CLI's timeouts still fire after garbage collection", async () => {
   const input = await bundleApp(pathOf("hosts/cli-time-limits.ts"), "node");

@@ -1,8 +1,7 @@
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 
 /** Locates the real executable so it can be killed. The `.bin` wrapper would spawn it as a child process. */
-const binaryPath = (path: string): string =>
-  fileURLToPath(new URL(`./node_modules/${path}`, import.meta.url));
+const binaryPath = (path: string): string => join(import.meta.dirname, `node_modules/${path}`);
 
 export const denoFile: string = binaryPath("deno/deno");
 export const bunFile: string = binaryPath("bun/bin/bun.exe");

@@ -5,7 +5,6 @@ import { readFile } from "node:fs/promises";
 import { createRequire } from "node:module";
 import { basename, join } from "node:path";
 import { createInterface } from "node:readline";
-import { fileURLToPath } from "node:url";
 import { chromiumPath } from "../../scripts/system-packages.ts";
 import { startChromium } from "../support/chromium.ts";
 import { type RunningServer, serve } from "../support/http-server.ts";
@@ -153,7 +152,7 @@ export const bun: Runtime = {
     runProgram([bunFile, "run", context.app.program, JSON.stringify(context.setting)], context),
 };
 
-const EDGE_VM_HOST = fileURLToPath(new URL("./hosts/edge-vm.ts", import.meta.url));
+const EDGE_VM_HOST = join(import.meta.dirname, "hosts/edge-vm.ts");
 
 export const edgeVm: Runtime = {
   name: "edge-runtime",

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
 import type { RunningWorker } from "../support/workerd.ts";
@@ -20,7 +20,7 @@ let code: string;
 let gateway: Gateway;
 beforeAll(async () => {
   gateway = await startGateway({ port: 0, tokens: TOKEN });
-  code = await bundleWorker(fileURLToPath(new URL("hosts/oldest-worker.ts", import.meta.url)));
+  code = await bundleWorker(join(import.meta.dirname, "hosts/oldest-worker.ts"));
 }, 120_000);
 afterAll(() => gateway.close());
 

@@ -1,12 +1,12 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
 import { build } from "esbuild-oldest";
+import { tempFolder } from "../support/temp-folder.ts";
 import type { RunningWorker } from "../support/workerd.ts";
 
 // The bundler and the runtime of the oldest supported wrangler. They're used directly because that wrangler can't be
@@ -38,7 +38,7 @@ export async function startOldestWorkerd(
   compatibilityDate: string,
   env: Readonly<Record<string, string>>,
 ): Promise<RunningWorker> {
-  const folder = await mkdtemp(join(tmpdir(), "holdfast-oldest-"));
+  const { path: folder, remove } = tempFolder("oldest");
   await writeFile(join(folder, "worker.js"), code);
   await writeFile(join(folder, "config.capnp"), configOf(compatibilityDate, env));
   const child = spawn(WORKERD_PATH, ["serve", join(folder, "config.capnp"), "--control-fd=3"], {
@@ -48,7 +48,7 @@ export async function startOldestWorkerd(
   const stop = async () => {
     child.kill("SIGKILL");
     await closed;
-    await rm(folder, { recursive: true });
+    remove();
   };
   // The first control message reports the port.
   for await (const line of createInterface({ input: child.stdio[3] as Readable }))

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
+import { join } from "node:path";
 import { createInterface } from "node:readline";
-import { fileURLToPath } from "node:url";
 import { describe, expect, it, onTestFinished } from "vitest";
 import { BODY, KEYS, signedRequest } from "../cron/platforms/qstash/signed-request.ts";
 import { bundleApp } from "../support/bundle-app.ts";
@@ -8,7 +8,7 @@ import { bunFile, denoFile } from "./executables.ts";
 
 // A server can inspect its handler. For example, `Deno.serve` passes no request to one that declares no parameters.
 
-const HOST_SCRIPT = fileURLToPath(new URL("hosts/served-wrappers.ts", import.meta.url));
+const HOST_SCRIPT = join(import.meta.dirname, "hosts/served-wrappers.ts");
 const ENV = { ...KEYS, CRON_SECRET: "0123456789abcdef" };
 const HEADERS = {
   authorization: `Bearer ${ENV.CRON_SECRET}`,

@@ -1,24 +1,23 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { bundleApp } from "../support/bundle-app.ts";
 import { deployedCompatibility } from "../support/start-built-worker.ts";
+import { tempFolder } from "../support/temp-folder.ts";
 import { startWorkerd } from "../support/workerd.ts";
 import { bunFile, denoFile } from "./executables.ts";
 
 /** Serves the Hono app that's the default export of `app`, and returns the server's URL. */
 type StartServer = (stack: AsyncDisposableStack, app: URL) => Promise<string>;
 
-const HOST_SCRIPT = fileURLToPath(new URL("../http/hono-server.ts", import.meta.url));
+const HOST_SCRIPT = join(import.meta.dirname, "../http/hono-server.ts");
 
 function inChildProcess(file: string, ...args: string[]): StartServer {
   return async (stack, app) => {
-    const folder = mkdtempSync(join(tmpdir(), "holdfast-server-"));
-    stack.defer(() => rmSync(folder, { recursive: true }));
+    const folder = stack.use(tempFolder("server")).path;
     writeFileSync(join(folder, "host.mjs"), await bundleApp(HOST_SCRIPT, "node"));
     writeFileSync(join(folder, "app.mjs"), await bundleApp(fileURLToPath(app), "node"));
     writeFileSync(

@@ -1,7 +1,6 @@
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
@@ -11,6 +10,7 @@ import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { bundleApp } from "../support/bundle-app.ts";
 import { TRUST_ENV } from "../support/loopback-certificate.ts";
 import { startWorker } from "../support/start-built-worker.ts";
+import { tempFolder } from "../support/temp-folder.ts";
 import { startTlsFront } from "../support/tls-front.ts";
 import { bunFile, denoFile, npmNodeFile } from "./executables.ts";
 import type { HolderConfig } from "./hosts/silent-connection.ts";
@@ -30,7 +30,7 @@ const RUNTIMES = [
 const HOSTS = ["silent-connection", "mocked-dispatcher", "deno-leak-check"] as const;
 
 const stack = new AsyncDisposableStack();
-const folder = mkdtempSync(join(tmpdir(), "holdfast-silent-"));
+const folder = stack.use(tempFolder("silent")).path;
 const hostFile = (host: (typeof HOSTS)[number]): string => join(folder, `${host}.mjs`);
 const processOptions = { cwd: folder, env: { HOME: folder, NO_COLOR: "1", ...TRUST_ENV } };
 const run = promisify(execFile);
@@ -38,7 +38,6 @@ let gatewayUrl: string;
 let serviceUrl: string;
 
 beforeAll(async () => {
-  stack.defer(() => rmSync(folder, { recursive: true }));
   for (const host of HOSTS)
     writeFileSync(
       hostFile(host),

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { createLocks, type Locks } from "../../packages/sdk/core/index.ts";
 import { OPERATOR_KEY } from "../../packages/service/server/test-service.ts";
-import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
 import { withAttemptId } from "../support/multi-lock-attempt-id.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import {
   clientOf,
   createApiKey,

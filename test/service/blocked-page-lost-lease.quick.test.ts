@@ -3,7 +3,7 @@ import { createClient } from "../../packages/sdk/client/index.ts";
 import { pageWorker } from "../../packages/sdk/client/page/timer-worker.ts";
 import { pageClock } from "../../packages/sdk/client/page/worker-timer-clock.ts";
 import { OPERATOR_KEY } from "../../packages/service/server/test-service.ts";
-import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { useVirtualService } from "./virtual-service.ts";
 
 const { startInstance, singleNode } = useVirtualService();

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
-import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
 import { withAttemptId } from "../support/multi-lock-attempt-id.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { clientOf, dropRequest, useVirtualService } from "./virtual-service.ts";
 
 const { startInstance } = useVirtualService();

@@ -5,7 +5,7 @@ import { lockService } from "../../packages/service/server/index.ts";
 import { OPERATOR_KEY } from "../../packages/service/server/test-service.ts";
 import { ISSUER } from "../client/sign-jwt.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
-import { sleep } from "./alerts/service-with-webhook-fixture.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 
 // Follows the HS256 rotation steps in docs/guides/service/accounts.md, in virtual time.
 

@@ -1,8 +1,8 @@
 import { describe, expect, it } from "vitest";
 import { createLocks, HoldfastError, type Locks, type Store } from "../../packages/sdk/core/index.ts";
-import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
 import { DOWN } from "../core/quorum/support/virtual-quorum.ts";
 import { withAttemptId } from "../support/multi-lock-attempt-id.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { clientOf, dropRequest, healthyLink, useVirtualService } from "./virtual-service.ts";
 
 const { startInstance, connect, singleNode } = useVirtualService();

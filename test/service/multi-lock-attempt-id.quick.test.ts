@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { createLocks, type Locks } from "../../packages/sdk/core/index.ts";
-import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { clientOf, type Instance, useVirtualService } from "./virtual-service.ts";
 
 const { startInstance } = useVirtualService();

@@ -1,5 +1,5 @@
 import { describe, expect, it } from "vitest";
-import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { expectLeaseToSurvive, IDENTITIES, OVERLAPS } from "./overlapping-requests.ts";
 import { clientOf, dropRequest, healthyLink, type Instance, useVirtualService } from "./virtual-service.ts";
 

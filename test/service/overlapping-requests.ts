@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { withResolvers } from "../../packages/sdk/core/promise-with-resolvers.ts";
-import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { clientOf, dropRequest, type Instance } from "./virtual-service.ts";
 
 const [attemptId, owner] = ["attempt-of-mine", "owner-of-mine"];

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { AcquireOptions, Lease } from "../../packages/sdk/core/index.ts";
-import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
 import { withAttemptId } from "../support/multi-lock-attempt-id.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { clientOf, dropRequest, useVirtualService } from "./virtual-service.ts";
 
 const { startInstance } = useVirtualService();

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it, type Mock, vi } from "vitest";
 import type { Client } from "../../packages/sdk/client/index.ts";
 import type { LockEvent } from "../../packages/sdk/core/index.ts";
-import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
 import { withAttemptId } from "../support/multi-lock-attempt-id.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { clientOf, dropRequest, type Instance, useVirtualService } from "./virtual-service.ts";
 
 const { startInstance, connect, singleNode } = useVirtualService();

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { clientOf, dropRequest, useVirtualService } from "./virtual-service.ts";
 
 const { startInstance, singleNode } = useVirtualService();

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createLocks, type Lease, type Locks } from "../../packages/sdk/core/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
-import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { clientOf, createApiKey, type Instance, useVirtualService } from "./virtual-service.ts";
 
 const { startInstance } = useVirtualService();

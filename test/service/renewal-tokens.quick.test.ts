@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import { createLocks, type Lease, type Locks, type Store } from "../../packages/sdk/core/index.ts";
 import { memoryStore } from "../../packages/sdk/stores/memory/index.ts";
 import { OPERATOR_KEY } from "../../packages/service/server/test-service.ts";
-import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { clientOf, dropRequest, healthyLink, type Instance, useVirtualService } from "./virtual-service.ts";
 
 const { startInstance, issueFutureTokens, singleNode } = useVirtualService();

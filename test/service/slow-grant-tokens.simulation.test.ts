@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import { createLocks, type Lease, type Locks, type Store } from "../../packages/sdk/core/index.ts";
 import { createCron, createOnce } from "../../packages/sdk/cron/index.ts";
-import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 import { clientOf, dropRequest, type Instance, useVirtualService } from "./virtual-service.ts";
 
 const { startInstance, connect, issueFutureTokens, singleNode } = useVirtualService();

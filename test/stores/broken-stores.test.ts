@@ -13,9 +13,9 @@ import {
   checkWrongOwner,
 } from "../../packages/dev/testing/contract/safety-checks.ts";
 import { restStore, type Store } from "../../packages/sdk/core/index.ts";
-import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
 import { withRewrittenScripts } from "../support/lua-script-rewriter.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 
 type Defect = (store: Store) => Store["run"];
 

@@ -3,8 +3,8 @@ import { MAX_TIME_SCALE } from "../../packages/dev/testing/contract/client-fixtu
 import { scaledStoreContract } from "../../packages/dev/testing/contract/store-contract.ts";
 import { restStore } from "../../packages/sdk/core/index.ts";
 import { measureTimeScale } from "../../tools/verify/probe-database.ts";
-import { sleep } from "../core/fail-open/outage-and-outcome-helpers.ts";
 import { onEveryEngine, TOKEN } from "../support/fixture.ts";
+import { sleep } from "../support/virtual-time/sleep.ts";
 
 const ROUND_TRIP_MS = 300;
 const TIME_SCALE = 7;

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { Hono } from "hono";
 import { createLocks, lockedResponse } from "../../packages/sdk/core/index.ts";
 import { lockRoute } from "../../packages/sdk/http/hono/index.ts";
@@ -36,6 +37,6 @@ export default new Hono()
     if (bodyOptions.reader === "stalled") await response.body?.getReader().read();
     retainedResponses.push(response);
     // In a Worker, a body's timers end with its request.
-    await new Promise((resolve) => setTimeout(resolve, KEEP_REQUEST_OPEN_MS));
+    await sleep(KEEP_REQUEST_OPEN_MS);
     return c.body(null);
   });

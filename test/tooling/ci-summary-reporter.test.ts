@@ -1,13 +1,12 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { expect, it } from "vitest";
+import { tempFolder } from "../support/temp-folder.ts";
 import { runSample } from "./run-sample.ts";
 
 it("the CI summary lists failed hooks, failed tests, and retries, and counts tests that didn't run", () => {
-  const folder = mkdtempSync(join(tmpdir(), "holdfast-summary-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  const file = join(folder, "summary");
+  using folder = tempFolder("summary");
+  const file = join(folder.path, "summary");
   const reporter = join(import.meta.dirname, "../support/ci-summary-reporter.ts");
   runSample("summary", "summary.sample.ts", `--reporter=${reporter}`, `--outputFile=${file}`);
   expect(readFileSync(file, "utf8").trimEnd().split("\n")).toEqual([

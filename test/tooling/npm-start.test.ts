@@ -1,6 +1,6 @@
 import { execFile } from "node:child_process";
 import { createServer } from "node:net";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { promisify } from "node:util";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
@@ -51,7 +51,7 @@ describe("npm start in a fresh clone", { timeout: LIMIT_MS }, () => {
     expect(snippet.split("\n")).toHaveLength(12);
     const standardOutput = output
       // Without a system Redis, the clone finds this checkout's. A user's own is printed as a relative path.
-      .replace(fileURLToPath(new URL("../../node_modules/.bin", import.meta.url)), "node_modules/.bin")
+      .replace(join(import.meta.dirname, "../../node_modules/.bin"), "node_modules/.bin")
       .replaceAll(`${run.gatewayPort}`, "8079")
       .replaceAll(`${run.workerPort}`, "8787");
     expect(standardOutput.split("\n").filter((line) => line.length > 80)).toEqual([]);

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 
-const path = (relative: string) => fileURLToPath(new URL(relative, import.meta.url));
+const path = (relative: string) => join(import.meta.dirname, relative);
 
 /** Runs the tests in `test/support/samples` whose titles match, in a separate Vitest process. */
 export function runSample(title: string, ...flags: string[]): { status: number | null; output: string } {

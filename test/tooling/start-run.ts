@@ -1,14 +1,13 @@
 import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
-import { cpSync, existsSync, mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { cpSync, existsSync } from "node:fs";
 import { dirname, join, matchesGlob } from "node:path";
-import { fileURLToPath } from "node:url";
 import { expect, vi } from "vitest";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { descendants, isListening, type ProcessInfo, runningProcesses } from "../support/list-processes.ts";
+import { tempFolder } from "../support/temp-folder.ts";
 
-export const ROOT: string = fileURLToPath(new URL("../..", import.meta.url));
+export const ROOT: string = join(import.meta.dirname, "../..");
 const EXIT_WAIT_OPTIONS = { timeout: 15_000, interval: 50 };
 
 /** An environment that uses the given Node instead of the one on PATH. */
@@ -102,7 +101,7 @@ function killQuietly(pid: number): void {
  * repository because Node also resolves packages from parent folders.
  */
 export function freshClone(ignored: readonly string[] = []) {
-  const folder = mkdtempSync(join(tmpdir(), "holdfast-clone-"));
+  const { path: folder, remove } = tempFolder("clone");
   const fileList = execFileSync("git", ["ls-files", "-co", "--exclude-standard"], {
     cwd: ROOT,
     encoding: "utf8",
@@ -113,5 +112,5 @@ export function freshClone(ignored: readonly string[] = []) {
     );
     if (!isIgnored && existsSync(join(ROOT, file))) cpSync(join(ROOT, file), join(folder, file));
   }
-  return { folder, [Symbol.dispose]: () => rmSync(folder, { recursive: true, force: true }) };
+  return { folder, [Symbol.dispose]: remove };
 }

@@ -116,7 +116,7 @@ export function createMeasurements() {
 
 /** Returns quantile `p`, or `NaN` if there are no values. For an even count, the median is the lower middle value. */
 export function quantile(values: readonly number[], p: number): number {
-  const sorted = [...values].sort((a, b) => a - b);
+  const sorted = values.toSorted((a, b) => a - b);
   return sorted[Math.max(0, Math.ceil(sorted.length * p) - 1)] ?? Number.NaN;
 }
 

@@ -6,9 +6,7 @@ export class Timings {
   readonly #durations = new Map<string, number[]>();
 
   add(kind: string, ms: number): void {
-    const durations = this.#durations.get(kind) ?? [];
-    this.#durations.set(kind, durations);
-    durations.push(ms);
+    this.#durations.getOrInsert(kind, []).push(ms);
   }
 
   summary(): Record<string, Quantiles> {

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { env } from "node:process";
@@ -63,8 +63,8 @@ function failsVerify({ check, severity, found }: CheckFinding): boolean {
 }
 
 async function passesContract(): Promise<boolean> {
-  const folder = mkdtempSync(join(tmpdir(), "holdfast-verify-"));
-  const keysFile = join(folder, "keys");
+  using folder = mkdtempDisposableSync(join(tmpdir(), "holdfast-verify-"));
+  const keysFile = join(folder.path, "keys");
   writeFileSync(keysFile, "");
   const vitestArgs = ["node_modules/vitest/vitest.mjs", "run", "--config", "tools/verify/vitest.config.ts"];
   const result = await runNode(vitestArgs, "inherit", {
@@ -81,7 +81,6 @@ async function passesContract(): Promise<boolean> {
     return result?.code === 0;
   } finally {
     database.close();
-    rmSync(folder, { recursive: true });
   }
 }
 

@@ -1,7 +1,7 @@
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import type { UserConfig } from "vite";
 
-const root = fileURLToPath(new URL("site", import.meta.url));
+const root = join(import.meta.dirname, "site");
 
 /** This file must import only types from dependencies, because `npm start` builds the site without installing them. */
 export default {
@@ -11,7 +11,7 @@ export default {
   publicDir: false,
   oxc: { jsx: { runtime: "automatic", importSource: "preact" } },
   build: {
-    outDir: fileURLToPath(new URL("dist/site", import.meta.url)),
+    outDir: join(import.meta.dirname, "dist/site"),
     emptyOutDir: true,
     target: "es2022",
     // The Content-Security-Policy blocks inline scripts and styles.

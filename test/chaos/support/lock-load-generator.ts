@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { expect, vi } from "vitest";
 import {
   type AcquireOptions,
@@ -55,7 +56,7 @@ const WAIT_OPTIONS = { timeout: 15_000, interval: 2 };
 export function startLoad(
   clients: readonly { readonly locks: Locks }[],
   name: string,
-  fn: (lease: Lease) => Promise<void> = () => new Promise((resolve) => setTimeout(resolve, 2)),
+  fn: (lease: Lease) => Promise<void> = () => sleep(2),
   options: AcquireOptions = {},
 ): Load {
   const holds = new HoldRecorder();

@@ -1,12 +1,10 @@
 import { execFile } from "node:child_process";
-import { mkdtemp, rm } from "node:fs/promises";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { promisify } from "node:util";
 import { expect, vi } from "vitest";
 import { startReaper } from "../../../packages/dev/testing/node/redis-process.ts";
 import { type RemoteProcess, startRemoteProcess } from "../../support/child-process-rpc.ts";
 import { TOKEN } from "../../support/fixture.ts";
+import { tempFolder } from "../../support/temp-folder.ts";
 import type { ClientCalls } from "./client-process-main.ts";
 
 const PROGRAM = new URL("client-process-main.ts", import.meta.url);
@@ -24,7 +22,7 @@ export interface ClientProcess extends AsyncDisposable {
 
 /** @param url - The gateway's URL. */
 export async function startClientProcess(url: string): Promise<ClientProcess> {
-  const folder = await mkdtemp(join(tmpdir(), "holdfast-client-"));
+  const { path: folder, remove } = tempFolder("client");
   const remote = await startRemoteProcess<ClientCalls>(PROGRAM, "the client", {
     args: [url, TOKEN],
     cwd: folder,
@@ -63,7 +61,7 @@ export async function startClientProcess(url: string): Promise<ClientProcess> {
     async [Symbol.asyncDispose]() {
       await kill();
       reaper.dismiss();
-      await rm(folder, { recursive: true, force: true });
+      remove();
     },
   };
 }

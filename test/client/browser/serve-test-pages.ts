@@ -1,5 +1,5 @@
+import { join } from "node:path";
 import { json } from "node:stream/consumers";
-import { fileURLToPath } from "node:url";
 import { bundleApp } from "../../support/bundle-app.ts";
 import { type RunningServer, serve } from "../../support/http-server.ts";
 import { signToken } from "../sign-jwt.ts";
@@ -15,7 +15,7 @@ export interface Site extends RunningServer {
 export async function startSite(): Promise<Site> {
   const files = new Map<string, string>();
   for (const page of PAGES) {
-    const input = fileURLToPath(new URL(`pages/${page}.ts`, import.meta.url));
+    const input = join(import.meta.dirname, `pages/${page}.ts`);
     files.set(`/${page}.js`, await bundleApp(input, "browser"));
     files.set(
       `/${page}.html`,

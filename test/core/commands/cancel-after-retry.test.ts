@@ -9,7 +9,7 @@ import { storeConnection } from "../../../packages/sdk/core/commands/store-conne
 import { createLocks, type Store } from "../../../packages/sdk/core/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { withAttemptId } from "../../support/multi-lock-attempt-id.ts";
-import { sleep } from "../fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
 import { useVirtualQuorum } from "../quorum/support/virtual-quorum.ts";
 
 const { connect, nodes } = useVirtualQuorum();

@@ -1,7 +1,8 @@
 import { expect, it, vi } from "vitest";
 import { HoldfastError, lockedIfPossible } from "../../../packages/sdk/core/index.ts";
 import { disconnect, onEveryEngine } from "../../support/fixture.ts";
-import { ALWAYS, captureWarnings, outcomeOf, sleep } from "./outage-and-outcome-helpers.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
+import { ALWAYS, captureWarnings, outcomeOf } from "./outage-and-outcome-helpers.ts";
 
 captureWarnings();
 

@@ -11,7 +11,6 @@ const RATE_LIMITED =
   "Your database has been temporarily rate-limited, please contact support for further details.";
 /** Both forms of the error from a database that Upstash has stopped. */
 export const RATE_LIMITED_ERRORS = [RATE_LIMITED, `ERR ${RATE_LIMITED}`] as const;
-export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 export function captureWarnings(): void {
   beforeEach(() => {

@@ -2,7 +2,8 @@ import { expect, it, onTestFinished } from "vitest";
 import { type Clock, systemClock } from "../../../packages/sdk/core/clock.ts";
 import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { captureWarnings, outcomeOf, sleep } from "./outage-and-outcome-helpers.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
+import { captureWarnings, outcomeOf } from "./outage-and-outcome-helpers.ts";
 
 captureWarnings();
 

@@ -11,8 +11,8 @@ import {
   systemClock,
 } from "../../../packages/sdk/core/index.ts";
 import { TOKEN } from "../../support/fixture.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
 import { type LockGateway, startVirtualGateway } from "../../support/virtual-time/socketless-gateway.ts";
-import { sleep } from "../fail-open/outage-and-outcome-helpers.ts";
 
 const ttlMs = 20_000;
 const REPLY_DELAY_MS = 200;

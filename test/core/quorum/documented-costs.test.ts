@@ -1,4 +1,5 @@
 import { readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
 import { expect, it } from "vitest";
 import { describeQuorum, type QuorumClient } from "./support/quorum-fixture.ts";
 
@@ -53,7 +54,7 @@ for (const count of [3, 5])
           return { requests, billed };
         }
         last = requests;
-        await new Promise((resolve) => setTimeout(resolve, 250));
+        await sleep(250);
       }
     }
   });

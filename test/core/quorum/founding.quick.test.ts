@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
 import type { FetchFault } from "../../../packages/dev/testing/index.ts";
 import { foundQuorum, type Store } from "../../../packages/sdk/core/index.ts";
-import { sleep } from "../fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
 import { DOWN, MAX_TTL_MS, UNAVAILABLE, useVirtualQuorum } from "./support/virtual-quorum.ts";
 
 const { nodes, connect } = useVirtualQuorum();

@@ -2,7 +2,7 @@ import { expect, it } from "vitest";
 import { voteScript } from "../../../packages/sdk/core/commands/scripts.generated.ts";
 import { createLocks, quorumStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { runsScript } from "../../cron/client-helpers.ts";
-import { sleep } from "../fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
 import { DOWN, MAX_TTL_MS, UNAVAILABLE, useVirtualQuorum } from "./support/virtual-quorum.ts";
 
 const { nodes, connect, issueFutureTokens } = useVirtualQuorum();

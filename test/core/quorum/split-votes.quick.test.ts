@@ -3,7 +3,8 @@ import { Lock } from "../../../packages/sdk/compat/upstash-lock/index.ts";
 import { createLocks, lockedIfPossible, quorumStore, type Store } from "../../../packages/sdk/core/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
 import { withRewrittenScripts } from "../../support/lua-script-rewriter.ts";
-import { captureWarnings, sleep } from "../fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
+import { captureWarnings } from "../fail-open/outage-and-outcome-helpers.ts";
 import { CALLS, type Links, useQuorumOverLinks } from "./support/quorum-over-links.ts";
 import { DOWN, UNAVAILABLE } from "./support/virtual-quorum.ts";
 

@@ -1,6 +1,7 @@
 import { describe, expect, it, vi } from "vitest";
 import { lockedIfPossible } from "../../../packages/sdk/core/index.ts";
-import { captureWarnings, sleep } from "../fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
+import { captureWarnings } from "../fail-open/outage-and-outcome-helpers.ts";
 import { CALLS, type Links, nullIfHeld, useQuorumOverLinks } from "./support/quorum-over-links.ts";
 import { UNAVAILABLE } from "./support/virtual-quorum.ts";
 

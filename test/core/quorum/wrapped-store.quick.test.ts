@@ -2,7 +2,7 @@ import { describe, expect, it } from "vitest";
 import type { FetchFault } from "../../../packages/dev/testing/index.ts";
 import { createLocks, type Store } from "../../../packages/sdk/core/index.ts";
 import { withAttemptId } from "../../support/multi-lock-attempt-id.ts";
-import { sleep } from "../fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
 import { DOWN, MAX_TTL_MS, useVirtualQuorum } from "./support/virtual-quorum.ts";
 
 // A wrapper that has only `run` hides the quorum's commands, so every argument and reply is translated separately.

@@ -2,8 +2,7 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { LockLostError, lockedResponse } from "../../../packages/sdk/core/index.ts";
 import { gate } from "../../support/event-order.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-
-const advance = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+import { sleep } from "../../support/virtual-time/sleep.ts";
 
 onEveryEngine("lockedResponse with cancelOnDisconnect", (f) => {
   beforeEach(() => void vi.spyOn(console, "error").mockImplementation(() => {}));
@@ -38,10 +37,10 @@ onEveryEngine("lockedResponse with cancelOnDisconnect", (f) => {
       const response = await open();
       if (how !== "cancels the body") client.abort();
       if (how !== "aborts the signal") void response.body?.cancel();
-      await advance(1000);
+      await sleep(1000);
       expect([cancel.mock.calls.length, await isHeld()]).toEqual([1, true]);
       cleanup.open();
-      await advance(1000);
+      await sleep(1000);
       expect(await isHeld()).toBe(false);
     },
   );
@@ -77,7 +76,7 @@ onEveryEngine("lockedResponse with cancelOnDisconnect", (f) => {
     const response = await open(() => new Response(body));
     client.abort();
     await response.body?.cancel();
-    await advance(1000);
+    await sleep(1000);
     expect(await isHeld()).toBe(false);
   });
 
@@ -85,11 +84,11 @@ onEveryEngine("lockedResponse with cancelOnDisconnect", (f) => {
     const [{ open, client, permits, isHeld }, fn] = [createFeed(), vi.fn()];
     const holder = await permits.acquire();
     const waiting = open(fn);
-    await advance(1000);
+    await sleep(1000);
     client.abort();
     await expect(waiting).rejects.toBe(client.signal.reason);
     await holder.release();
-    await advance(5000);
+    await sleep(5000);
     expect([fn.mock.calls, await isHeld()]).toEqual([[], false]);
   });
 
@@ -99,7 +98,7 @@ onEveryEngine("lockedResponse with cancelOnDisconnect", (f) => {
       client.abort();
       return respond();
     });
-    await advance(1000);
+    await sleep(1000);
     expect([cancel.mock.calls, await isHeld()]).toEqual([[[client.signal.reason]], false]);
   });
 
@@ -118,7 +117,7 @@ onEveryEngine("lockedResponse with cancelOnDisconnect", (f) => {
       const response = await lockedResponse(permits, { ...given, signal: client.signal }, respond);
       client.abort();
       await response.body?.cancel();
-      await advance(60_000);
+      await sleep(60_000);
       expect([cancel.mock.calls, await isHeld()]).toEqual([[], true]);
     },
   );

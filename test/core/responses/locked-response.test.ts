@@ -6,8 +6,8 @@ import {
   type RequestOptions,
 } from "../../../packages/sdk/core/index.ts";
 import { type ClientOptions, disconnect, onEveryEngine } from "../../support/fixture.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
 
-const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 const bytes = (text: string) => new TextEncoder().encode(text);
 const readerOf = ({ body }: Response) => (body as ReadableStream<Uint8Array>).getReader();
 const CHUNK_BYTES = 65_536;

@@ -1,11 +1,11 @@
 import { expect, it, vi } from "vitest";
 import { lockedResponse, type RequestOptions } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
 
 // Next.js neither reads nor cancels the response to a client that has already disconnected.
 
 const MB = 1_048_576;
-const advance = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 onEveryEngine("a lockedResponse body that nobody reads", (f) => {
   async function start(chunks: number, chunkBytes: number, options: RequestOptions = {}) {
@@ -26,21 +26,21 @@ onEveryEngine("a lockedResponse body that nobody reads", (f) => {
     [50_000, 30],
   ])("releases the lock, and a late reader still gets %i chunks of %i bytes", async (chunks, chunkBytes) => {
     const { response, isHeld } = await start(chunks, chunkBytes);
-    await advance(15_000);
+    await sleep(15_000);
     expect(await isHeld()).toBe(false);
-    await advance(600_000);
+    await sleep(600_000);
     expect((await response.arrayBuffer()).byteLength).toBe(chunks * chunkBytes);
   });
 
   it("releases the lock immediately if the body is under 1 MB, even with tiny chunks", async () => {
     const { isHeld } = await start(30_000, 30);
-    await advance(1000);
+    await sleep(1000);
     expect(await isHeld()).toBe(false);
   });
 
   it("stops buffering at the size limit and holds the lock until a late reader finishes", async () => {
     const { response, source, isHeld } = await start(40, MB);
-    await advance(60_000);
+    await sleep(60_000);
     expect([await isHeld(), source.pulls]).toEqual([true, 34]);
     expect((await response.arrayBuffer()).byteLength).toBe(40 * MB);
     expect(await isHeld()).toBe(false);
@@ -51,9 +51,9 @@ onEveryEngine("a lockedResponse body that nobody reads", (f) => {
     async (ms) => {
       const client = new AbortController();
       const { response, source, isHeld } = await start(100, MB, { signal: client.signal });
-      await advance(ms);
+      await sleep(ms);
       client.abort();
-      await advance(15_000);
+      await sleep(15_000);
       expect([await isHeld(), source.pulls]).toEqual([false, 101]);
       expect(source.cancel).not.toHaveBeenCalled();
       await expect(response.text()).rejects.toBe(client.signal.reason);
@@ -64,14 +64,14 @@ onEveryEngine("a lockedResponse body that nobody reads", (f) => {
     const timeout = new AbortController();
     const { response } = await start(3, MB, { signal: timeout.signal });
     timeout.abort();
-    await advance(60_000);
+    await sleep(60_000);
     expect((await response.arrayBuffer()).byteLength).toBe(3 * MB);
   });
 
   it("isn't buffered in full once a slow reader has started reading", async () => {
     const { response, source, isHeld } = await start(20, MB);
     await response.body?.getReader().read();
-    await advance(60_000);
+    await sleep(60_000);
     expect([await isHeld(), source.pulls]).toEqual([true, 3]);
   });
 });

@@ -1,8 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
+import { writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { pathToFileURL } from "node:url";
@@ -16,6 +15,7 @@ import { bundleApp } from "../../support/bundle-app.ts";
 import { TOKEN } from "../../support/fixture.ts";
 import { serve } from "../../support/http-server.ts";
 import { deployedCompatibility } from "../../support/start-built-worker.ts";
+import { tempFolder } from "../../support/temp-folder.ts";
 import { distantPastHour, distantPastTime } from "../../support/timing-tolerance.ts";
 import { startWorkerd } from "../../support/workerd.ts";
 import { BODY, KEYS, type MessageOptions, signedRequest } from "./qstash/signed-request.ts";
@@ -37,8 +37,7 @@ describe("the example cron jobs", { timeout: 60_000 }, () => {
   beforeAll(async () => {
     gateway = await startGateway({ port: 0, tokens: TOKEN });
     stack.defer(() => gateway.close());
-    folder = await mkdtemp(join(tmpdir(), "holdfast-cron-"));
-    stack.defer(() => rm(folder, { recursive: true }));
+    folder = stack.use(tempFolder("cron")).path;
     let underWay = 0;
     const server = await serve(async (request, response) => {
       mostAtOnce = Math.max(mostAtOnce, ++underWay);

@@ -1,5 +1,4 @@
-/** Resolves instantly under virtual time. */
-export const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
+import { sleep } from "../../support/virtual-time/sleep.ts";
 
 /** Creates a handler that takes `ms` and tracks its run count and peak concurrency. */
 export function timedWork(ms: number) {

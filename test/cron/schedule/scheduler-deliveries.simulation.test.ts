@@ -8,9 +8,8 @@ import {
   requireDone,
 } from "../../../packages/sdk/cron/platforms/index.ts";
 import { adjustableClock, onEveryEngine } from "../../support/fixture.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
 import { cronClient } from "../client-helpers.ts";
-
-const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
 type Deliver = () => Promise<Outcome<unknown>>;
 

@@ -1,7 +1,8 @@
 import { expect, vi } from "vitest";
 import { DAY_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
 import { sourcesAt } from "./code-samples.ts";
-import { PROVIDER_ERROR_MESSAGE, type Provider, sleep } from "./mock-external-service.ts";
+import { PROVIDER_ERROR_MESSAGE, type Provider } from "./mock-external-service.ts";
 import type { RecipeSpec } from "./recipes/recipe-spec.ts";
 import { Caller } from "./simulated-callers.ts";
 

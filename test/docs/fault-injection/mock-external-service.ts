@@ -1,7 +1,7 @@
+import { sleep } from "../../support/virtual-time/sleep.ts";
+
 export const PROVIDER_URL = "https://provider.test";
 export const PROVIDER_ERROR_MESSAGE = "the provider has broken down";
-
-export const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
 /**
  * A mock external service for a recipe's side effects. Like a real service, it finishes requests even if the client

@@ -3,8 +3,9 @@ import { createRequire } from "node:module";
 import { vi } from "vitest";
 import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
 import * as standalone from "../../../packages/sdk/standalone/index.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
 import type { RecipeEnvironment, RecipeExports } from "./load-recipe.ts";
-import { callProvider, sleep, work, workWithStatusCode } from "./mock-external-service.ts";
+import { callProvider, work, workWithStatusCode } from "./mock-external-service.ts";
 import { SvelteKitRedirect } from "./simulated-callers.ts";
 import type { Shutdown } from "./simulated-shutdown.ts";
 

@@ -7,8 +7,9 @@ import { simulateReadableStream } from "ai";
 import { MockLanguageModelV4 } from "ai/test";
 import { vi } from "vitest";
 import { createClient } from "../../../packages/sdk/client/index.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
 import type { RecipeExports } from "./load-recipe.ts";
-import { callProvider, PROVIDER_URL, sleep, work } from "./mock-external-service.ts";
+import { callProvider, PROVIDER_URL, work } from "./mock-external-service.ts";
 
 // Simulated clients, schedulers, and queues that call recipes.
 

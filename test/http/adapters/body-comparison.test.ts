@@ -1,5 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
@@ -9,6 +8,7 @@ import { idempotent } from "../../../packages/sdk/http/express/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
 import { serve } from "../../support/http-server.ts";
+import { tempFolder } from "../../support/temp-folder.ts";
 import { headersForAnn } from "../payment-app.ts";
 import { optionsWith, summarize } from "./express-and-fastify-helpers.ts";
 
@@ -19,8 +19,8 @@ type Parse = (bytes: Buffer) => object;
 
 const FORM = "multipart/form-data; boundary=x";
 const COMPARED = ["200 saved", "200 saved replayed", "422 key-reused"];
-const folder = mkdtempSync(join(tmpdir(), "holdfast-uploads-"));
-afterAll(() => rmSync(folder, { recursive: true }));
+const { path: folder, remove } = tempFolder("uploads");
+afterAll(remove);
 
 /** Like multer's disk storage, uses a new path for every request. */
 function saveToDisk(bytes: Buffer): string {

@@ -1,15 +1,14 @@
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { fileURLToPath } from "node:url";
 import { type App, startApp } from "../../platforms/start-example-apps.ts";
 import { bundleApp } from "../../support/bundle-app.ts";
 import { deployedCompatibility } from "../../support/start-built-worker.ts";
+import { tempFolder } from "../../support/temp-folder.ts";
 import { startWorkerd } from "../../support/workerd.ts";
 
 type Env = Record<string, string>;
 
-const sourcePath = (file: string) => fileURLToPath(new URL(file, import.meta.url));
+const sourcePath = (file: string) => join(import.meta.dirname, file);
 
 /** @param example - The example that has the runtime installed. */
 async function startBundled(
@@ -17,11 +16,11 @@ async function startBundled(
   [command = "", ...args]: readonly string[],
   env: Env,
 ): Promise<App> {
-  const folder = await mkdtemp(join(tmpdir(), "holdfast-forms-"));
-  const file = join(folder, "server.mjs");
+  const folder = tempFolder("forms");
+  const file = join(folder.path, "server.mjs");
   await writeFile(file, await bundleApp(sourcePath("fetch-server.ts"), "node"));
   const { url, stop } = await startApp(example, command, [...args, file], env);
-  return { url, stop: () => stop().then(() => rm(folder, { recursive: true })) };
+  return { url, stop: () => stop().then(folder.remove) };
 }
 
 async function startWorker(env: Env): Promise<App> {

@@ -1,15 +1,15 @@
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { MessageChannel } from "node:worker_threads";
 import { afterAll } from "vitest";
 import { gate } from "../../support/event-order.ts";
+import { tempFolder } from "../../support/temp-folder.ts";
 import { BODY_LENGTHS, type Plan } from "./random-handler-behaviors.ts";
 
 const textOf = (bytes: number) => "ab".repeat(bytes / 2);
 
-const folder = mkdtempSync(join(tmpdir(), "holdfast-unwrapped-"));
+const { path: folder, remove } = tempFolder("unwrapped");
 for (const bytes of BODY_LENGTHS) writeFileSync(join(folder, `${bytes}.txt`), textOf(bytes));
 
 const pendingCallbacks: (() => void)[] = [];
@@ -18,7 +18,7 @@ driver.on("message", () => pendingCallbacks.shift()?.());
 
 afterAll(() => {
   driver.close();
-  rmSync(folder, { recursive: true });
+  remove();
 });
 
 const scenarios = new Map<unknown, ScenarioState>();

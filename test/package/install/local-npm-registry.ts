@@ -1,9 +1,10 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
+import { tempFolder } from "../../support/temp-folder.ts";
 import { PIN_DEPENDENCIES } from "./tool-versions.ts";
 
 const registryConfig = (folder: string) => `
@@ -18,7 +19,7 @@ log: { type: stdout, level: error }
 
 /** Starts a local registry that proxies requests for every package except ours. */
 export async function startRegistry() {
-  const folder = await mkdtemp(join(tmpdir(), "holdfast-registry-"));
+  const { path: folder, remove } = tempFolder("registry");
   const config = join(folder, "config.yaml");
   await writeFile(config, registryConfig(folder));
   const port = await freePort();
@@ -44,7 +45,7 @@ export async function startRegistry() {
     async [Symbol.asyncDispose]() {
       if (child.pid) process.kill(-child.pid);
       await exited;
-      await rm(folder, { recursive: true, force: true });
+      remove();
     },
   };
 }
@@ -65,6 +66,6 @@ async function registerUser(url: string, exited: Promise<unknown>): Promise<Resp
     if (response?.ok) return response;
     if (hasExited || Date.now() > deadline)
       throw new Error(`the registry did not start (${response?.status})`);
-    await new Promise((resolve) => setTimeout(resolve, 200));
+    await sleep(200);
   }
 }

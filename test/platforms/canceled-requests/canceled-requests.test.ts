@@ -1,4 +1,4 @@
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { KEY, REDIS_TOKEN, type RunningService, startService } from "../../client/start-lock-service.ts";
 import { bundleApp } from "../../support/bundle-app.ts";
@@ -27,8 +27,8 @@ let visitorCode: string;
 beforeAll(async () => {
   service = await startService();
   steps = await serve(receiveSteps);
-  appCode = await bundleApp(fileURLToPath(new URL("app-worker.ts", import.meta.url)));
-  visitorCode = await bundleApp(fileURLToPath(new URL("visitor-worker.ts", import.meta.url)));
+  appCode = await bundleApp(join(import.meta.dirname, "app-worker.ts"));
+  visitorCode = await bundleApp(join(import.meta.dirname, "visitor-worker.ts"));
 });
 afterAll(async () => {
   await steps?.stop();

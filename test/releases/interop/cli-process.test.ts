@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtempDisposable } from "node:fs/promises";
 import { join } from "node:path";
 import { rolldown } from "rolldown";
 import { afterAll, expect, it } from "vitest";
@@ -11,8 +11,8 @@ import {
 import { onRealEngine } from "../../support/fixture.ts";
 import { RELEASE } from "../release.ts";
 
-const folder = await mkdtemp(join(RELEASE_DEPENDENCIES_DIR, ".cli-"));
-afterAll(() => rm(folder, { recursive: true }));
+const { path: folder, remove } = await mkdtempDisposable(join(RELEASE_DEPENDENCIES_DIR, ".cli-"));
+afterAll(remove);
 const entryPoints = await releaseImportPaths(RELEASE);
 const bundle = await rolldown({
   input: join(extractReleaseSources(RELEASE), "packages/cli/cli.ts"),

@@ -4,13 +4,11 @@ import { jobKeys, taskKeys } from "../../../packages/sdk/runs/commands/redis-key
 import { beginRequest, finishRequest } from "../../lua/interrupted/jobs/commands-to-interrupt.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import { createStoreForVersion, currentVersion, release } from "../../support/mixed-versions.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
 
 const DAY_MS = 86_400_000;
 const WEEK_MS = 7 * DAY_MS;
 const SCHEDULED_AT = Date.UTC(2026, 0, 1);
-
-/** These tests run in virtual time. */
-const passTime = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
 // A success skips commands if the records show what its start wrote. Each case makes that unsafe in one way.
 onEveryEngine("a job attempt that ends", (f) => {
@@ -45,7 +43,7 @@ onEveryEngine("a job attempt that ends", (f) => {
     await run.begin(commandsOf(), 1, { ...run.other("earlier"), scheduledAt: SCHEDULED_AT - DAY_MS });
     await run.begin(commandsOf(release), 2);
     if (isResent) await run.begin(commandsOf(), 2);
-    await passTime(50_000);
+    await sleep(50_000);
     await run.finish(2);
     expect((await run.history())[0]).toMatchObject({ state: "succeeded", scheduledAt: SCHEDULED_AT });
     // What's left of the extra minute that the start added.
@@ -56,7 +54,7 @@ onEveryEngine("a job attempt that ends", (f) => {
     const run = newRun();
     await run.begin(commandsOf(), 1);
     await f.gateway.command("HDEL", run.keys.record, "note");
-    await passTime(50_000);
+    await sleep(50_000);
     await run.finish(1);
     expect((await run.history())[0]).toMatchObject({ state: "succeeded", scheduledAt: SCHEDULED_AT });
     expect(await run.ttl()).toBeCloseTo(WEEK_MS, -2);
@@ -80,7 +78,7 @@ onEveryEngine("a job attempt that ends", (f) => {
     const run = newRun();
     await run.begin(commandsOf(), 1);
     await run.finish(1, { state: "abandoned" });
-    await passTime(50_000);
+    await sleep(50_000);
     await run.finish(1);
     expect(await run.ttl()).toBeCloseTo(WEEK_MS, -2);
   });
@@ -89,7 +87,7 @@ onEveryEngine("a job attempt that ends", (f) => {
     const run = newRun();
     await run.begin(commandsOf(release), 1, { lock: "task" });
     await run.begin(commandsOf(), 1, run.other("b"));
-    await passTime(50_000);
+    await sleep(50_000);
     await run.finish(1);
     expect(await run.ttl()).toBeCloseTo(WEEK_MS, -2);
   });
@@ -105,7 +103,7 @@ onEveryEngine("a job attempt that ends", (f) => {
     const run = newRun();
     await run.begin(commandsOf(), 1);
     for (let fence = 2; fence < 215; fence++) {
-      await passTime(1);
+      await sleep(1);
       await run.begin(commandsOf(), fence, { ...run.other(`later-${fence}`), lock: "task" });
     }
     await run.finish(1);
@@ -126,7 +124,7 @@ onEveryEngine("a job attempt that ends", (f) => {
     await run.begin(commandsOf(), 1);
     // The job's record, which lasts 400 days, outlives the history. So does this occurrence's record.
     await f.gateway.command("PEXPIRE", taskKeys("holdfast", run.other("a").task)[0] ?? "", 200 * DAY_MS);
-    for (let days = 0; days < 100; days += 20) await passTime(20 * DAY_MS);
+    for (let days = 0; days < 100; days += 20) await sleep(20 * DAY_MS);
     expect(await run.ttl(run.keys.runs)).toBe(-2);
     await run.finish(1);
     expect(await run.ttl(run.keys.runs)).toBe(-2);

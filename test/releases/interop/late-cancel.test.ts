@@ -1,7 +1,6 @@
 import { expect, it } from "vitest";
 import { mutex, UNQUEUED_TERMS } from "../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
 import { storeConnection } from "../../../packages/sdk/core/commands/store-connection.ts";
-import { sleep } from "../../core/fail-open/outage-and-outcome-helpers.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
 import {
   createLocksForVersion,
@@ -10,6 +9,7 @@ import {
   release,
   sendLease,
 } from "../../support/mixed-versions.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
 
 const claim = { attempt: "attempt-of-mine", owner: "owner-of-mine" };
 const terms = { ...UNQUEUED_TERMS, ttlMs: 30_000, claimMs: 2000, nonce: "first-nonce" };

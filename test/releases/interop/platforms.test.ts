@@ -1,4 +1,4 @@
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtempDisposable } from "node:fs/promises";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { afterAll, afterEach, beforeEach, expect, it, vi } from "vitest";
@@ -11,8 +11,8 @@ import { bundleModules, RELEASE_DEPENDENCIES_DIR, releaseImportPaths } from "../
 import { createStoreForVersion, forEachVersionPair } from "../../support/mixed-versions.ts";
 import { RELEASE } from "../release.ts";
 
-const folder = await mkdtemp(join(RELEASE_DEPENDENCIES_DIR, ".platforms-"));
-afterAll(() => rm(folder, { recursive: true }));
+const { path: folder, remove } = await mkdtempDisposable(join(RELEASE_DEPENDENCIES_DIR, ".platforms-"));
+afterAll(remove);
 await bundleModules({ platforms: ["holdfast/cron/platforms"] }, await releaseImportPaths(RELEASE), folder);
 const releasedPlatforms: typeof currentPlatforms = await import(
   pathToFileURL(join(folder, "platforms.js")).href

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { DAY_LONG_LEASE, MINUTE_MS, sleep, startAlertsFixture } from "./service-with-webhook-fixture.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
+import { DAY_LONG_LEASE, MINUTE_MS, startAlertsFixture } from "./service-with-webhook-fixture.ts";
 
 onEveryEngine("alerts and metrics with dead waiters in the queue", (fixture) => {
   /** Acquires each lock and queues waiters that never open their streams. */

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
 import {
   DAY_LONG_LEASE,
   MINUTE_MS,
-  sleep,
   startAlertsFixture,
   tenantHeader,
 } from "./service-with-webhook-fixture.ts";

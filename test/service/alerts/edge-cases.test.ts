@@ -1,10 +1,10 @@
 import { describe, expect, it, onTestFinished } from "vitest";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
 import { startVirtualGateway } from "../../support/virtual-time/socketless-gateway.ts";
 import {
   DAY_LONG_LEASE,
   MINUTE_MS,
-  sleep,
   startAlertsFixture,
   tenantHeader,
 } from "./service-with-webhook-fixture.ts";

@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { MINUTE_MS, sleep, startAlertsFixture } from "./service-with-webhook-fixture.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
+import { MINUTE_MS, startAlertsFixture } from "./service-with-webhook-fixture.ts";
 
 const DAY_MS = 86_400_000;
 

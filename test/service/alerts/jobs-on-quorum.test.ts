@@ -2,8 +2,9 @@ import { expect, it, onTestFinished } from "vitest";
 import { createLocks, foundQuorum, quorumStore, restStore } from "../../../packages/sdk/core/index.ts";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { type Fixture, onEveryEngine, TOKEN } from "../../support/fixture.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
 import { startVirtualGateway } from "../../support/virtual-time/socketless-gateway.ts";
-import { MINUTE_MS, sleep, startAlertsFixture } from "./service-with-webhook-fixture.ts";
+import { MINUTE_MS, startAlertsFixture } from "./service-with-webhook-fixture.ts";
 
 /** Starts a service on a quorum, and a cron client that uses the same nodes for locks. */
 async function startOnQuorum(fixture: Fixture, { nodeCount = 3, otherKeys = 0 } = {}) {

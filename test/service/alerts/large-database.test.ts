@@ -2,7 +2,8 @@ import { expect, it } from "vitest";
 import { readPage } from "../../../tools/costs/check-documented-figures.ts";
 import { limitScansLikeUpstash } from "../../../tools/costs/upstash-scan-limit.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { DAY_LONG_LEASE, MINUTE_MS, sleep, startAlertsFixture } from "./service-with-webhook-fixture.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
+import { DAY_LONG_LEASE, MINUTE_MS, startAlertsFixture } from "./service-with-webhook-fixture.ts";
 
 const SORTED = "/v1/locks?sort=name";
 const names = ({ json }: { json: { locks: { name: string }[] } }) => json.locks.map(({ name }) => name);

@@ -1,10 +1,10 @@
 import { expect, it } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
 import {
   type AlertsFixture,
   DAY_LONG_LEASE,
   MINUTE_MS,
-  sleep,
   startAlertsFixture,
 } from "./service-with-webhook-fixture.ts";
 

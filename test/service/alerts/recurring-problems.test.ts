@@ -2,7 +2,8 @@ import { expect, it } from "vitest";
 import { restStore } from "../../../packages/sdk/core/index.ts";
 import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
-import { DAY_LONG_LEASE, MINUTE_MS, sleep, startAlertsFixture } from "./service-with-webhook-fixture.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
+import { DAY_LONG_LEASE, MINUTE_MS, startAlertsFixture } from "./service-with-webhook-fixture.ts";
 
 onEveryEngine("alerts for recurring problems", (fixture) => {
   it.each([1, 3])(

@@ -1,6 +1,7 @@
 import { expect, it, onTestFinished } from "vitest";
 import { onEveryEngine } from "../../support/fixture.ts";
-import { DAY_LONG_LEASE, MINUTE_MS, sleep, startAlertsFixture } from "./service-with-webhook-fixture.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
+import { DAY_LONG_LEASE, MINUTE_MS, startAlertsFixture } from "./service-with-webhook-fixture.ts";
 
 onEveryEngine("the lock service when Redis is out of memory", (fixture) => {
   async function fill(): Promise<void> {

@@ -2,7 +2,8 @@ import { expect, it } from "vitest";
 import type { LockEventBody } from "../../../packages/service/protocol/index.ts";
 import type { LockServiceOptions } from "../../../packages/service/server/index.ts";
 import { type Fixture, onEveryEngine } from "../../support/fixture.ts";
-import { type AlertsFixture, MINUTE_MS, sleep, startAlertsFixture } from "./service-with-webhook-fixture.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
+import { type AlertsFixture, MINUTE_MS, startAlertsFixture } from "./service-with-webhook-fixture.ts";
 
 // The service doesn't inspect a lock while renewing its lease. That must not cause missed, late, or misdated loss
 // reports.

@@ -17,12 +17,11 @@ import {
   type TestRequest,
 } from "../../../packages/service/server/test-service.ts";
 import { type Fixture, TOKEN } from "../../support/fixture.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
 
 export const MINUTE_MS = 60_000;
 export const WEBHOOK_URL = "https://alerts.example.com/holdfast";
 const SECRET = "whsec_aG9sZGZhc3QtdGVzdHMtaG9sZGZhc3QtdGVzdHM=";
-
-export const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 /** Starts a service with alerts on an empty database, recording its database and webhook requests. */
 export async function startAlertsFixture(

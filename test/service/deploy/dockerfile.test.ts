@@ -2,25 +2,24 @@
 
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { promisify } from "node:util";
-import { expect, it, onTestFinished, vi } from "vitest";
+import { expect, it, vi } from "vitest";
 import { freePort } from "../../../packages/dev/testing/node/free-port.ts";
 import { userEnvironment } from "../../support/install-package.ts";
+import { tempFolder } from "../../support/temp-folder.ts";
 import { freshClone, ROOT } from "../../tooling/start-run.ts";
 
 const execute = promisify(execFile);
 
 it("the Dockerfile's steps build a service that passes its health check and exits with code 0 on SIGTERM", async () => {
   using context = freshClone(readFileSync(join(ROOT, ".dockerignore"), "utf8").trim().split("\n"));
-  const stages = mkdtempSync(join(tmpdir(), "holdfast-image-"));
-  onTestFinished(() => rmSync(stages, { recursive: true, force: true }));
+  using stages = tempFolder("image");
   const steps = instructionsOf(join(context.folder, "Dockerfile"));
   const script = [...steps.map(toShell), "pwd"].join("\n");
   const { stdout } = await execute("sh", ["-ec", script], {
-    env: { ...userEnvironment(), CONTEXT: context.folder, STAGES: stages },
+    env: { ...userEnvironment(), CONTEXT: context.folder, STAGES: stages.path },
     timeout: 600_000,
   });
   const cwd = stdout.trim().split("\n").at(-1) ?? "";

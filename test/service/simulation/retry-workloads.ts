@@ -1,6 +1,6 @@
 import { hasCode } from "../../../packages/sdk/core/errors.ts";
 import type { LeaseBody } from "../../../packages/service/protocol/index.ts";
-import { sleep } from "../../core/fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
 import { type Caller, hold, type Workload, work } from "./workloads.ts";
 
 const MAX_TRIES = 4;

@@ -4,6 +4,7 @@ import { afterEach, describe, expect, it, vi } from "vitest";
 import { createLocks, type HoldfastError } from "../../../packages/sdk/core/index.ts";
 import { createOnce } from "../../../packages/sdk/once/index.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
+import { sleep } from "../../support/virtual-time/sleep.ts";
 
 // Tests the memory store when only some clocks are faked. Jest uses the same fake timers as Vitest.
 
@@ -64,8 +65,6 @@ function start({ enable, tick }: Runner) {
   };
   return { store, locks: createLocks({ store }), advance };
 }
-
-const sleep = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
 describe.each(WITH_TIMERS)("the memory store when $runner fakes $fakes", (runner) => {
   it("locks.request keeps the lock past its TTL while the callback runs, and a second request times out", async () => {

@@ -1,3 +1,4 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { inspect } from "node:util";
 import { Redis } from "@upstash/redis";
 import { Redis as CloudflareRedis } from "@upstash/redis/cloudflare";
@@ -67,7 +68,7 @@ describe.each(CLIENT_VARIANTS)("upstashStore using a client with %s", (_, option
     run.gateway.faults.inject({ action: "hang", times: Number.POSITIVE_INFINITY, when: isAbout(name) });
     const failure = run.locks(options).tryAcquire(name, { ttlMs: 600 });
     // The client's first attempt alone takes 5 s. Timers fire in order, even on a slow machine.
-    const clientTimeout = new Promise((resolve) => setTimeout(resolve, 4500, "the client's timeout"));
+    const clientTimeout = sleep(4500, "the client's timeout");
     await expect(Promise.race([failure, clientTimeout])).rejects.toMatchObject({ code: "unavailable" });
   });
 

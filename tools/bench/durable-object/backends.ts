@@ -1,4 +1,4 @@
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { bundleApp } from "../../../test/support/bundle-app.ts";
 import { startWorkerd } from "../../../test/support/workerd.ts";
 import { objectPrice, upstashPrice } from "../../costs/provider-prices.ts";
@@ -29,7 +29,7 @@ export interface Backend {
 
 /** Starts a new workerd process with a round-trip time of `rttMs` to both stores. */
 export async function startBackends(network: Network, rttMs: number) {
-  const entry = fileURLToPath(new URL("./worker/index.ts", import.meta.url));
+  const entry = join(import.meta.dirname, "worker/index.ts");
   await network.call("setRtt", rttMs);
   const workerd = await startWorkerd({
     name: "bench",

@@ -4,9 +4,10 @@ import { createCron } from "../../../packages/sdk/cron/index.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { getPollDelay } from "../../../packages/service/dashboard/site/state/poll-interval.ts";
 import { lockService } from "../../../packages/service/server/index.ts";
+import { sleep } from "../../../test/support/virtual-time/sleep.ts";
 import { MONTH_MS } from "../provider-prices.ts";
 import { limitScansLikeUpstash } from "../upstash-scan-limit.ts";
-import { type Env, sleep, withMeter } from "./usage-meter.ts";
+import { type Env, withMeter } from "./usage-meter.ts";
 
 // Measures the monthly cost of a service that's only being observed, while its locks and jobs never change.
 

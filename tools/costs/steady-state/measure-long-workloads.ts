@@ -6,7 +6,8 @@ import { cloudflareCron } from "../../../packages/sdk/cron/platforms/index.ts";
 import { HOUR_MS, MINUTE_MS, TASK_LIMITS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { lockService } from "../../../packages/service/server/index.ts";
 import { ISSUER, signToken } from "../../../test/client/sign-jwt.ts";
-import { scaleUsage, sleep, type Usage, withMeter } from "./usage-meter.ts";
+import { sleep } from "../../../test/support/virtual-time/sleep.ts";
+import { scaleUsage, type Usage, withMeter } from "./usage-meter.ts";
 
 // Measures the steady-state cost of long-running workloads.
 

@@ -1,6 +1,7 @@
 import { createClient } from "../../../packages/sdk/client/index.ts";
 import { lockService } from "../../../packages/service/server/index.ts";
-import { scaleUsage, sleep, type Usage, withMeter } from "./usage-meter.ts";
+import { sleep } from "../../../test/support/virtual-time/sleep.ts";
+import { scaleUsage, type Usage, withMeter } from "./usage-meter.ts";
 
 const OPERATOR_KEY = "operator-key-of-the-cost-test-0001";
 const WARM_UP_LOCKS = 20;

@@ -1,4 +1,5 @@
 import { DEFAULT_SEED } from "../../../test/support/property-seed.ts";
+import { sleep } from "../../../test/support/virtual-time/sleep.ts";
 import { startVirtualGateway } from "../../../test/support/virtual-time/socketless-gateway.ts";
 
 /** The database's environment variables. */
@@ -17,8 +18,6 @@ export type MeasureUsage = (fn: () => Promise<unknown>) => Promise<Usage>;
 
 const TOKEN = "cost-token";
 const BACKGROUND_MS = 100;
-
-export const sleep = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve, ms));
 
 /**
  * Runs a measurement on an empty database under virtual time, so days pass instantly. Like the gateway's meter, it

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -60,14 +60,10 @@ export async function loadMutant<Exports = CodeUnderTest>(
 
 /** Uses a file because a `data:` URL would put the entire source in every stack frame. */
 function loadModule<Exports>(code: string): Exports {
-  const folder = mkdtempSync(join(tmpdir(), "holdfast-mutant-"));
-  const file = join(folder, "mutant.mjs");
-  try {
-    writeFileSync(file, code);
-    return createRequire(import.meta.url)(file);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+  using folder = mkdtempDisposableSync(join(tmpdir(), "holdfast-mutant-"));
+  const file = join(folder.path, "mutant.mjs");
+  writeFileSync(file, code);
+  return createRequire(import.meta.url)(file);
 }
 
 /**

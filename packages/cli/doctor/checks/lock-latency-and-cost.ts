@@ -100,15 +100,12 @@ async function createCompetingClients(
     async handOver(): Promise<LockMeasurement> {
       const usageCountBefore = totalUsageCount;
       const lease = await holder.acquire(name(nameSuffix), options);
-      let onQueued = () => {};
-      const queuedPromise = new Promise<void>((resolve) => {
-        onQueued = resolve;
-      });
+      const queued = Promise.withResolvers<void>();
       const pendingAcquire = waiter.acquire(name(nameSuffix), {
         ...options,
-        onPlace: (position) => position === "taken" && onQueued(),
+        onPlace: (position) => position === "taken" && queued.resolve(),
       });
-      await Promise.race([queuedPromise, pendingAcquire]);
+      await Promise.race([queued.promise, pendingAcquire]);
       const releasedAt = performance.now();
       const [waiterLease] = await Promise.all([pendingAcquire, lease.release()]);
       const ms = performance.now() - releasedAt;

@@ -1,7 +1,7 @@
 import { type ChildProcess, execFileSync, fork } from "node:child_process";
 import { once } from "node:events";
 import { connect } from "node:net";
-import { fileURLToPath } from "node:url";
+import { join } from "node:path";
 import { afterEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { realRedis, startRedisServer } from "../../testing/node/index.ts";
 import { ENGINES } from "../conformance/describe-each-engine.ts";
@@ -72,7 +72,7 @@ describe.each(ENGINES)("a Redis server started by the gateway ($name)", ({ name:
 
   /** Starts a gateway in another process. */
   const startParent = async (env: Record<string, string>) => {
-    const parent: ChildProcess = fork(fileURLToPath(new URL("./test-orphan-parent.ts", import.meta.url)), {
+    const parent: ChildProcess = fork(join(import.meta.dirname, "test-orphan-parent.ts"), {
       execArgv: ["--no-warnings"],
       env: { ...process.env, OWN_ENGINE: JSON.stringify(own), ...env },
       detached: true,

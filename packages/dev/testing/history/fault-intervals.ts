@@ -12,7 +12,7 @@ export class Intervals {
   readonly #runningMaxEndTimes: number[] = [];
 
   constructor(intervals: readonly Interval[]) {
-    const sortedIntervals = [...intervals].sort((a, b) => a.at - b.at);
+    const sortedIntervals = intervals.toSorted((a, b) => a.at - b.at);
     this.#startTimes = sortedIntervals.map(({ at }) => at);
     let latestEndTime = Number.NEGATIVE_INFINITY;
     for (const { until } of sortedIntervals) {

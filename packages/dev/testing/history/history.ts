@@ -45,11 +45,8 @@ export function readHistory(events: readonly HistoryEvent[], toleranceMs: number
     end: events.findLast((event) => event.type === "end"),
     lastAt: events.at(-1)?.at ?? 0,
   };
-  const getLockHistory = (name: string): LockHistory => {
-    const lock = names.get(name) ?? new LockHistory(history, name);
-    names.set(name, lock);
-    return lock;
-  };
+  const getLockHistory = (name: string): LockHistory =>
+    names.getOrInsertComputed(name, () => new LockHistory(history, name));
 
   for (const [index, event] of events.entries()) {
     switch (event.type) {

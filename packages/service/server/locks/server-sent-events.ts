@@ -7,7 +7,7 @@ import type { ServiceContext } from "../instance/handler-types.ts";
 /** Interval between keep-alives, because proxies close idle streams. */
 const KEEP_ALIVE_INTERVAL_MS = 15_000;
 /** Streams end after this long so revoked keys lose access. Clients then reconnect. */
-export const STREAM_LIFETIME_MS = 600_000;
+const STREAM_LIFETIME_MS = 600_000;
 /** Maximum events buffered for a client that isn't reading. */
 const MAX_UNSENT_EVENTS = 2000;
 

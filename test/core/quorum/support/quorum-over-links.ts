@@ -5,7 +5,7 @@ import {
   quorumStore,
   type Store,
 } from "../../../../packages/sdk/core/index.ts";
-import { sleep } from "../../fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../../../support/virtual-time/sleep.ts";
 import { DOWN, useVirtualQuorum } from "./virtual-quorum.ts";
 
 /** The one-way latency to each node, in milliseconds. */

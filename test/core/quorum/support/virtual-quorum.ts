@@ -12,8 +12,9 @@ import {
 } from "../../../../packages/sdk/core/index.ts";
 import { TOKEN } from "../../../support/fixture.ts";
 import { dropLeftoverTimers } from "../../../support/virtual-time/leftover-timers.ts";
+import { sleep } from "../../../support/virtual-time/sleep.ts";
 import { type LockGateway, startVirtualGateway } from "../../../support/virtual-time/socketless-gateway.ts";
-import { ALWAYS, sleep } from "../../fail-open/outage-and-outcome-helpers.ts";
+import { ALWAYS } from "../../fail-open/outage-and-outcome-helpers.ts";
 
 export const DOWN: FetchFault = { action: "drop-request", ...ALWAYS };
 export const UNAVAILABLE = { code: "unavailable" };

@@ -10,7 +10,8 @@ import {
 } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { MINUTE_MS } from "../../../../packages/sdk/runs/limits-and-validation.ts";
 import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
-import { sleep, timedWork } from "../slow-job-stub.ts";
+import { sleep } from "../../../support/virtual-time/sleep.ts";
+import { timedWork } from "../slow-job-stub.ts";
 import { contextFor, invoke, RULE_ARN_PREFIX, SCHEDULE_ARN_PREFIX } from "./invoke-lambda.ts";
 
 onEveryEngine("withEventBridge", (f) => {

@@ -1,5 +1,5 @@
 import type { Context } from "aws-lambda";
-import { sleep } from "../slow-job-stub.ts";
+import { sleep } from "../../../support/virtual-time/sleep.ts";
 
 export const RULE_ARN_PREFIX = "arn:aws:events:us-east-1:123456789012:rule/";
 export const SCHEDULE_ARN_PREFIX = "arn:aws:scheduler:us-east-1:123456789012:schedule/";

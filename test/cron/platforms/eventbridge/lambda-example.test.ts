@@ -2,7 +2,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import * as platforms from "../../../../packages/sdk/cron/platforms/index.ts";
 import { MINUTE_MS } from "../../../../packages/sdk/runs/limits-and-validation.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
-import { sleep } from "../slow-job-stub.ts";
+import { sleep } from "../../../support/virtual-time/sleep.ts";
 import { contextFor, invoke, RULE_ARN_PREFIX } from "./invoke-lambda.ts";
 
 const EXAMPLE = "../../../../examples/aws-lambda/src/on-schedule.ts";

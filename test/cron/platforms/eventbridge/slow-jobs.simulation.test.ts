@@ -3,7 +3,8 @@ import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { type CronHandlerOptions, withEventBridge } from "../../../../packages/sdk/cron/platforms/index.ts";
 import { DAY_MS, HOUR_MS, MINUTE_MS } from "../../../../packages/sdk/runs/limits-and-validation.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
-import { sleep, timedWork } from "../slow-job-stub.ts";
+import { sleep } from "../../../support/virtual-time/sleep.ts";
+import { timedWork } from "../slow-job-stub.ts";
 import { contextFor, invoke, RULE_ARN_PREFIX } from "./invoke-lambda.ts";
 
 const START = Date.UTC(2027, 0, 1);

@@ -13,7 +13,8 @@ import {
 import { MINUTE_MS } from "../../../../packages/sdk/runs/limits-and-validation.ts";
 import { memoryStore } from "../../../../packages/sdk/stores/memory/index.ts";
 import { onEveryEngine, TOKEN } from "../../../support/fixture.ts";
-import { sleep, timedWork } from "../slow-job-stub.ts";
+import { sleep } from "../../../support/virtual-time/sleep.ts";
+import { timedWork } from "../slow-job-stub.ts";
 import { BODY, KEYS, ROUTE_URL, signedRequest } from "./signed-request.ts";
 
 const CRON_SECRET = "0123456789abcdef";

@@ -3,10 +3,10 @@ import { createRandom, type Random } from "../../../../packages/dev/testing/simu
 import type { Alert } from "../../../../packages/service/server/alerts/create-alert.ts";
 import { onEveryEngine } from "../../../support/fixture.ts";
 import { PROPERTY_SEED } from "../../../support/property-seed.ts";
+import { sleep } from "../../../support/virtual-time/sleep.ts";
 import {
   type AlertsFixture,
   MINUTE_MS,
-  sleep,
   startAlertsFixture,
   WEBHOOK_URL,
 } from "../service-with-webhook-fixture.ts";

@@ -1,6 +1,7 @@
 import type { Random } from "../../../../packages/dev/testing/simulation/index.ts";
 import type { CronRunOptions } from "../../../../packages/sdk/cron/index.ts";
-import { type AlertsFixture, MINUTE_MS, sleep } from "../service-with-webhook-fixture.ts";
+import { sleep } from "../../../support/virtual-time/sleep.ts";
+import { type AlertsFixture, MINUTE_MS } from "../service-with-webhook-fixture.ts";
 import { type AlertSubject, DELAY_MS, type Period, type ProblemPeriod } from "./expected-alerts-model.ts";
 
 const TTL_MS = 4 * MINUTE_MS;

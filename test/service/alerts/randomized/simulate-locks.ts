@@ -1,7 +1,8 @@
 import { expect } from "vitest";
 import type { Random } from "../../../../packages/dev/testing/simulation/index.ts";
 import { hasCode } from "../../../../packages/sdk/core/errors.ts";
-import { type AlertsFixture, MINUTE_MS, sleep } from "../service-with-webhook-fixture.ts";
+import { sleep } from "../../../support/virtual-time/sleep.ts";
+import { type AlertsFixture, MINUTE_MS } from "../service-with-webhook-fixture.ts";
 import {
   type AlertSubject,
   DELAY_MS,

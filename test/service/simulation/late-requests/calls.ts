@@ -1,7 +1,7 @@
 import type { Random } from "../../../../packages/dev/testing/simulation/index.ts";
 import type { Locks } from "../../../../packages/sdk/core/index.ts";
 import type { LeaseBody } from "../../../../packages/service/protocol/index.ts";
-import { sleep } from "../../../core/fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../../../support/virtual-time/sleep.ts";
 import type { LeaseView } from "../checker.ts";
 import type { Caller } from "../workloads.ts";
 

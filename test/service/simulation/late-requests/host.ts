@@ -1,6 +1,6 @@
 import type { Random } from "../../../../packages/dev/testing/simulation/index.ts";
 import { type Clock, systemClock } from "../../../../packages/sdk/core/index.ts";
-import { sleep } from "../../../core/fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../../../support/virtual-time/sleep.ts";
 import type { Link } from "../databases.ts";
 import { FaultyLink } from "../faulty-link.ts";
 

@@ -1,5 +1,5 @@
 import type { Random } from "../../../../packages/dev/testing/simulation/index.ts";
-import { sleep } from "../../../core/fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../../../support/virtual-time/sleep.ts";
 import type { HostLink } from "./host.ts";
 import type { Rival } from "./rival.ts";
 

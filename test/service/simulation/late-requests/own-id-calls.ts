@@ -1,6 +1,6 @@
 import { hasCode } from "../../../../packages/sdk/core/errors.ts";
 import type { Locks } from "../../../../packages/sdk/core/index.ts";
-import { sleep } from "../../../core/fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../../../support/virtual-time/sleep.ts";
 import type { Caller } from "../workloads.ts";
 import { type Call, HttpLease, MAX_HTTP_WAIT_MS } from "./calls.ts";
 

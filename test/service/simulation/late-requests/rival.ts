@@ -1,5 +1,5 @@
 import type { Locks } from "../../../../packages/sdk/core/index.ts";
-import { sleep } from "../../../core/fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../../../support/virtual-time/sleep.ts";
 import type { Checker } from "../checker.ts";
 
 /** One more than a lock's record remembers. */

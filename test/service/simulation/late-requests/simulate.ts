@@ -8,7 +8,7 @@ import {
   restStore,
   systemClock,
 } from "../../../../packages/sdk/core/index.ts";
-import { sleep } from "../../../core/fail-open/outage-and-outcome-helpers.ts";
+import { sleep } from "../../../support/virtual-time/sleep.ts";
 import { Checker } from "../checker.ts";
 import {
   type Addresses,

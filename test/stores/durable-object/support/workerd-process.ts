@@ -1,15 +1,14 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { Readable } from "node:stream";
-import { fileURLToPath } from "node:url";
 import { afterAll, beforeAll } from "vitest";
 import { startReaper } from "../../../../packages/dev/testing/node/redis-process.ts";
 import { bundleApp } from "../../../support/bundle-app.ts";
+import { tempFolder } from "../../../support/temp-folder.ts";
 
 // These tests start workerd directly because Miniflare hides the process and restarts it automatically.
 
@@ -65,8 +64,8 @@ export function withRuntime(): Runtime {
 }
 
 async function startRuntime(): Promise<Runtime & AsyncDisposable> {
-  const folder = await mkdtemp(join(tmpdir(), "holdfast-object-"));
-  const worker = await bundleApp(fileURLToPath(new URL("worker-entry.ts", import.meta.url)));
+  const { path: folder, remove } = tempFolder("object");
+  const worker = await bundleApp(join(import.meta.dirname, "worker-entry.ts"));
   await writeFile(join(folder, "worker.js"), worker);
   await writeFile(join(folder, "config.capnp"), CONFIG);
   await mkdir(join(folder, "storage"));
@@ -82,7 +81,7 @@ async function startRuntime(): Promise<Runtime & AsyncDisposable> {
     },
     async [Symbol.asyncDispose]() {
       await current.kill();
-      await rm(folder, { recursive: true, force: true });
+      remove();
     },
   };
 }

@@ -15,7 +15,7 @@ interface LeaseSpan extends WeightPeriod {
 export const exclusionCheck: HistoryCheck = checkEachLock((lock, _, report) => {
   const { name } = lock;
   const spansByStart = listLeaseSpans(lock);
-  const spansByEnd = [...spansByStart].sort((a, b) => a.to - b.to);
+  const spansByEnd = spansByStart.toSorted((a, b) => a.to - b.to);
   const activeSpans = new Set<LeaseSpan>();
   let totalWeight = 0;
   let endedSpanCount = 0;
