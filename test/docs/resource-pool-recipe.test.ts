@@ -1,5 +1,5 @@
-import { expect, it } from "vitest";
-import { createLocks, type Lease } from "../../packages/sdk/core/index.ts";
+import { expect, it, vi } from "vitest";
+import { createLocks, type Lease, LockTimeoutError } from "../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../support/fixture.ts";
 import { sleep } from "../support/virtual-time/sleep.ts";
 import { loadSample, QUIET, useEmptyDatabase } from "./recipe-helpers.ts";
@@ -48,7 +48,7 @@ onEveryEngine("the resource pool sample", (f) => {
     const onEvent = (event: { type: string; name?: string }) => {
       if (event.type === "released") released.push(`${event.name}`);
     };
-    const holdfast = { createLocks: () => createLocks({ onEvent }) };
+    const holdfast = { LockTimeoutError, createLocks: () => createLocks({ onEvent }) };
     const { withSigningKey } = await sample({ ...QUIET, modules: { holdfast } });
     await expect(withSigningKey(() => Promise.reject(new Error("no signature")))).rejects.toThrow(
       "no signature",
@@ -71,11 +71,12 @@ onEveryEngine("the resource pool sample", (f) => {
     const { locks } = f.client();
     const [first] = await Promise.all(KEY_IDS.map((keyId) => locks.acquire(lockOf(keyId))));
     const holdfast = {
+      LockTimeoutError,
       createLocks() {
         const client = createLocks();
-        const tryAcquire: typeof client.tryAcquire = (name, options) =>
-          client.tryAcquire(name, options).finally(() => first?.release());
-        return { ...client, tryAcquire };
+        const request = (...args: Parameters<typeof client.request>) =>
+          client.request(...args).finally(() => first?.release());
+        return { ...client, request };
       },
     };
     const { withSigningKey } = await sample({ ...QUIET, modules: { holdfast } });
@@ -90,7 +91,8 @@ onEveryEngine("the resource pool sample", (f) => {
     for (const keyId of KEY_IDS) await hold(app, keyId);
     const startedAt = Date.now();
     await expect(app.withSigningKey(async () => "signed")).rejects.toMatchObject({ name: "TimeoutError" });
-    expect(Math.round((Date.now() - startedAt) / 2000)).toBe(30);
+    expect(Date.now() - startedAt).toBeGreaterThanOrEqual(60_000);
+    expect(Date.now() - startedAt, "at most one more delay").toBeLessThan(64_100);
     expect((await app.locks.inspect("signing-keys")).used).toBe(kind === "permit" ? KEY_IDS.length : 0);
   });
 
@@ -110,6 +112,20 @@ onEveryEngine("the resource pool sample", (f) => {
     });
     await expect(signing).rejects.toMatchObject({ code: "lost", result: { aborted: true } });
     expect((await locks.inspect("signing-keys")).held).toBe(false);
+  });
+
+  it("rejects with the result if the key's lock is lost before a renewal can notice", async () => {
+    const { withSigningKey } = await sample(QUIET);
+    const signing = withSigningKey((keyId: string) => f.client().locks.forceRelease(lockOf(keyId)));
+    await expect(signing).rejects.toMatchObject({ code: "lost", result: true });
+  });
+
+  it("doesn't repeat the work with another key if the work itself times out on a lock", async () => {
+    const { locks, withSigningKey } = await sample(QUIET);
+    await locks.acquire("account");
+    const sign = vi.fn(() => locks.request("account", { waitMs: 0 }, () => "signed"));
+    await expect(withSigningKey(sign)).rejects.toBeInstanceOf(LockTimeoutError);
+    expect(sign).toHaveBeenCalledOnce();
   });
 
   it("lets the work finish if the client closes", async () => {
