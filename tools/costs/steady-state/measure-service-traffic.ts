@@ -9,8 +9,7 @@ const MEASURED_LOCKS = 60;
 
 /**
  * Measures the average cost of a lock when one service instance grants one every `everyMs`. Unlike a burst, this
- * includes the service's periodic history processing. That work also depends on the database's clock, so advancing only
- * `Date.now`, as `npm run costs` does, would miss some commands.
+ * includes the service's periodic history processing.
  */
 export function measureServiceTraffic(everyMs: number, holdMs: number): Promise<Usage> {
   return withMeter(async (env, measureUsage) => {
