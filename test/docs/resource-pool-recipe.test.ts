@@ -96,28 +96,30 @@ onEveryEngine("the resource pool sample", (f) => {
     expect((await app.locks.inspect("signing-keys")).used).toBe(kind === "permit" ? KEY_IDS.length : 0);
   });
 
-  it("shares no key and fails no call if the permits are lost", async () => {
+  it("shares no key, and rejects only the calls that held them, if the permits are lost", async () => {
     const { withSigningKey } = await sample(QUIET);
     const revoked = sleep(100).then(() => f.client().locks.forceRelease("signing-keys"));
-    expect(await signForty(withSigningKey)).toEqual({ fulfilled: 40, rejected: 0, shared: 0 });
+    expect(await signForty(withSigningKey)).toEqual({ fulfilled: 36, rejected: 4, shared: 0 });
     expect(await revoked).toBe(true);
   });
 
-  it("aborts the work and rejects with its result if the key's lease is lost", async () => {
+  it("aborts the work and rejects if the key's lease is lost", async () => {
     const { locks, withSigningKey } = await sample(QUIET);
+    let wasAborted = false;
     const signing = withSigningKey(async (keyId: string, { signal }: Lease) => {
       await f.client().locks.forceRelease(lockOf(keyId));
       await sleep(15_000);
-      return { aborted: signal.aborted };
+      wasAborted = signal.aborted;
     });
-    await expect(signing).rejects.toMatchObject({ code: "lost", result: { aborted: true } });
+    await expect(signing).rejects.toMatchObject({ code: "lost" });
+    expect(wasAborted).toBe(true);
     expect((await locks.inspect("signing-keys")).held).toBe(false);
   });
 
-  it("rejects with the result if the key's lock is lost before a renewal can notice", async () => {
+  it("rejects if the key's lock is lost before a renewal can notice", async () => {
     const { withSigningKey } = await sample(QUIET);
     const signing = withSigningKey((keyId: string) => f.client().locks.forceRelease(lockOf(keyId)));
-    await expect(signing).rejects.toMatchObject({ code: "lost", result: true });
+    await expect(signing).rejects.toMatchObject({ code: "lost" });
   });
 
   it("doesn't repeat the work with another key if the work itself times out on a lock", async () => {
@@ -126,6 +128,23 @@ onEveryEngine("the resource pool sample", (f) => {
     const sign = vi.fn(() => locks.request("account", { waitMs: 0 }, () => "signed"));
     await expect(withSigningKey(sign)).rejects.toBeInstanceOf(LockTimeoutError);
     expect(sign).toHaveBeenCalledOnce();
+  });
+
+  it("tries the keys at most seven times while one outlasts its permit by 10 seconds", async () => {
+    for (const keyId of KEY_IDS) await f.client().locks.acquire(lockOf(keyId), { ttlMs: 10_000 });
+    const { locks, withSigningKey } = await sample(QUIET);
+    const request = vi.spyOn(locks, "request");
+    expect(await withSigningKey(async () => "signed")).toBe("signed");
+    expect(request.mock.calls.length).toBeGreaterThan(KEY_IDS.length);
+    expect(request.mock.calls.length).toBeLessThanOrEqual(7 * KEY_IDS.length);
+  });
+
+  it("rejects without running the work if a key's request fails for another reason", async () => {
+    await f.client().locks.semaphore(lockOf("key-1"), { permits: 2 }).acquire();
+    const { withSigningKey } = await sample(QUIET);
+    const sign = vi.fn();
+    await expect(withSigningKey(sign)).rejects.toMatchObject({ code: "kind-mismatch" });
+    expect(sign).not.toHaveBeenCalled();
   });
 
   it("lets the work finish if the client closes", async () => {
