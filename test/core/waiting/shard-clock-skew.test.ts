@@ -1,25 +1,33 @@
-import { expect, it, vi } from "vitest";
+import { expect, it } from "vitest";
 import { createLocks, restStore, type Store } from "../../../packages/sdk/core/index.ts";
+import { gate } from "../../support/event-order.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 
 const HELD_UP_MS = 1200;
 
 onEveryEngine("a client whose locks are on shards with different clocks", (f) => {
-  /** Delays notifications and puts the lock `elsewhere` on a server whose clock is 30 s behind. */
-  function shards(elsewhere: string): Store {
-    const store = restStore({ url: f.gateway.url, token: TOKEN });
+  /**
+   * Delays notifications and puts the lock `elsewhere` on a server whose clock is 30 s behind.
+   *
+   * @param onCaughtUp - Called once a waiter has polled with its stream open. From then on, it relies on notifications.
+   */
+  function shards(elsewhere: string, onCaughtUp: () => void): Store {
+    const store = restStore({ url: f.gateway.url, token: TOKEN }) as Required<Store>;
+    let isListening = false;
     return {
       async run(script, keys, args, options) {
+        const wasListening = isListening;
         const reply = await store.run(script, keys, args, options);
+        if (wasListening) onCaughtUp();
         if (!keys[0]?.includes(elsewhere) || !Array.isArray(reply) || reply[0] !== "granted") return reply;
         return [...reply.slice(0, -1), Number(reply.at(-1)) - 30_000];
       },
-      subscribe: (channel, onMessage, signal) =>
-        (store as Required<Store>).subscribe(
-          channel,
-          (text) => setTimeout(onMessage, HELD_UP_MS, text),
-          signal,
-        ),
+      async subscribe(channel, onMessage, signal) {
+        const deliverLate = (text: string) => setTimeout(onMessage, HELD_UP_MS, text);
+        const subscription = await store.subscribe(channel, deliverLate, signal);
+        isListening = true;
+        return subscription;
+      },
     };
   }
 
@@ -27,12 +35,10 @@ onEveryEngine("a client whose locks are on shards with different clocks", (f) =>
     const [name, elsewhere] = [f.name(), f.name()];
     const holder = f.client().locks;
     const lease = await holder.acquire(name);
-    const store = shards(elsewhere);
-    const run = vi.spyOn(store, "run");
-    const locks = createLocks({ store });
+    const caughtUp = gate();
+    const locks = createLocks({ store: shards(elsewhere, caughtUp.open) });
     const turn = locks.acquire(name, { ttlMs: 2000 });
-    // The waiter joined the queue and polled once after opening its stream.
-    await vi.waitFor(() => expect(run).toHaveResolvedTimes(2));
+    await caughtUp.opened;
     await locks.acquire(elsewhere);
     await lease.release();
 
