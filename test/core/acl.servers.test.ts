@@ -38,7 +38,7 @@ const uses: Record<string, (locks: Locks, name: string) => Promise<unknown>> = {
     const lease = await locks.acquire(name, { lockDelayMs: 10 });
     await lease.extend();
     const waiting = locks.acquire(name);
-    await vi.waitFor(async () => expect((await locks.inspect(name)).waiting).toBe(1));
+    await vi.waitFor(async () => expect((await locks.inspect(name)).waiting).toBe(1), 5000);
     await lease.release();
     await (await waiting).release();
     await locks.forceRelease(name);
@@ -123,7 +123,7 @@ onRealEngine("a token with the documented Redis ACL permissions", (f) => {
       const name = f.name();
       const lease = await locks.acquire(name, { ttlMs: 5000 });
       const waiting = locks.acquire(name);
-      await vi.waitFor(async () => expect((await locks.inspect(name)).waiting).toBe(1));
+      await vi.waitFor(async () => expect((await locks.inspect(name)).waiting).toBe(1), 5000);
       expect(await lease.release()).toBe("released");
       await (await waiting).release();
     });

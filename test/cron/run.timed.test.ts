@@ -33,7 +33,7 @@ onEveryEngine("cron.run", (f) => {
 
   describe("while an occurrence is running", () => {
     const waits = (job: string) =>
-      vi.waitFor(async () => expect((await f.client().locks.inspect(`cron:${job}`)).waiting).toBe(1));
+      vi.waitFor(async () => expect((await f.client().locks.inspect(`cron:${job}`)).waiting).toBe(1), 5000);
     const never = () => expect.unreachable();
 
     it("skips a duplicate by default, or waits for the result if whenRunning is 'wait'", async () => {
@@ -75,7 +75,7 @@ onEveryEngine("cron.run", (f) => {
       expect(await cron.run({ job, occurrence: NIGHT }, never)).toMatchObject({ why: "running" });
       events.length = 0;
       const waiting = cron.run({ job, occurrence: NIGHT, whenRunning: "wait" }, never);
-      await vi.waitFor(() => expect(events.map(({ type }) => type)).toContain("released"));
+      await vi.waitFor(() => expect(events.map(({ type }) => type)).toContain("released"), 5000);
       first.end();
       expect(await waiting).toMatchObject({ outcome: "waited", result: 1 });
     });

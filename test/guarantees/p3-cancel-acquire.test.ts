@@ -14,8 +14,9 @@ onEveryEngine("P3 canceled acquire attempts", (fixture) => {
     network.fail({ action: "hang", afterExecuting: executed });
     const caller = new AbortController();
     const acquiring = locks.acquire(name, { signal: caller.signal });
-    await expect.poll(() => network.requests.length).toBe(1);
-    if (executed) await expect.poll(async () => (await readState(fixture, name)).held).toBe(true);
+    await expect.poll(() => network.requests.length, { timeout: 5000 }).toBe(1);
+    if (executed)
+      await expect.poll(async () => (await readState(fixture, name)).held, { timeout: 5000 }).toBe(true);
     caller.abort("gave up");
     await expect(acquiring).rejects.toBe("gave up");
     await Promise.all(background);

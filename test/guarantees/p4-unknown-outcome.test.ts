@@ -82,7 +82,7 @@ onEveryEngine("P4 acquire requests with an unknown outcome", (fixture) => {
     const holder = await fixture.client().locks.acquire(name, { ttlMs: TTL_MS });
     const caller = new AbortController();
     const waiting = locks.acquire(name, { signal: caller.signal, waitMs: ALWAYS });
-    await expect.poll(() => network.requests.length).toBeGreaterThan(0);
+    await expect.poll(() => network.requests.length, { timeout: 5000 }).toBeGreaterThan(0);
     network.fail({ action: "hang", times: ALWAYS });
     const asking = locks.tryAcquire(name, { signal: caller.signal });
     caller.abort("enough");

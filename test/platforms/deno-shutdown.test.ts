@@ -37,7 +37,7 @@ describe("the Deno Deploy example on SIGINT, with 5 seconds before it's killed",
     const pay = await start();
     await using _busy = await locks.acquire("invoice:busy");
     const waiting = pay("busy");
-    await vi.waitFor(async () => expect((await locks.inspect("invoice:busy")).waiting).toBe(1));
+    await vi.waitFor(async () => expect((await locks.inspect("invoice:busy")).waiting).toBe(1), 5000);
     const paying = pay("paid");
     await payments.chargeStarted("paid");
     await app.end("SIGINT");

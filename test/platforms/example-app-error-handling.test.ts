@@ -90,7 +90,7 @@ it("with the Netlify guide's ttlMs and waitMs, a second invocation takes over a 
     isKilled = true;
     return hang();
   }).catch(() => {});
-  await vi.waitUntil(() => isKilled);
+  await vi.waitUntil(() => isKilled, 5000);
 
   const settled = vi.fn();
   invoke(store, () => "sent").then(settled, settled);

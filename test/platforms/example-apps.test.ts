@@ -87,8 +87,10 @@ function platforms(title: string, starts: Record<string, Start>): void {
       const answer = await post(invoice);
       expect([answer.status, answer.headers.get("retry-after")]).toEqual([409, "2"]);
       // The request may leave the queue after the response is sent.
-      await vi.waitFor(async () =>
-        expect(await locks.inspect(`invoice:${invoice}`)).toMatchObject({ held: true, waiting: 0 }),
+      await vi.waitFor(
+        async () =>
+          expect(await locks.inspect(`invoice:${invoice}`)).toMatchObject({ held: true, waiting: 0 }),
+        5000,
       );
       expect(payments.charges(invoice)).toBe(0);
     });

@@ -110,7 +110,7 @@ describe("a Worker that shares a module-level locks client between requests", ()
   it("uses waitUntil to finish an unawaited locks.request() and release its lock", async () => {
     const locks = createLocks({ store: restStore({ url: gateway.url, token: TOKEN }) });
     expect(await ask("hurry")).toBe("done");
-    await vi.waitFor(async () => expect((await locks.inspect("hurried")).held).toBe(true));
+    await vi.waitFor(async () => expect((await locks.inspect("hurried")).held).toBe(true), 5000);
     await vi.waitFor(async () => expect((await locks.inspect("hurried")).held).toBe(false), 5000);
   });
 

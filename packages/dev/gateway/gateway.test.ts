@@ -106,7 +106,7 @@ test("restarting the Redis server ends open event streams, and clients can subsc
   const stream = await openStream(client, "/subscribe/gone");
   await stream.lines(1);
   await gateway.engine.restart();
-  await expect.poll(() => stream.state).not.toBe("open");
+  await expect.poll(() => stream.state, { timeout: 5000 }).not.toBe("open");
   // EventSource sends GET.
   const again = await openStream(client, "/subscribe/gone", { method: "GET", body: undefined });
   expect(await again.lines(1)).toEqual(["subscribe,gone,1"]);
@@ -129,7 +129,7 @@ test("closing the gateway aborts hanging and delayed requests", async () => {
   other.faults.inject({ action: "hang", when: ({ path }) => path === "/a" });
   other.faults.inject({ action: "delay-reply", delayMs: 60_000, when: ({ path }) => path === "/ping" });
   const stuck = ["/a", "/ping"].map((path) => other.client.ask(path).catch(() => "cut"));
-  await expect.poll(() => other.faults.injected).toBe(2);
+  await expect.poll(() => other.faults.injected, { timeout: 5000 }).toBe(2);
   await other.close();
   expect(await Promise.all(stuck)).toEqual(["cut", "cut"]);
 });

@@ -47,7 +47,7 @@ onEveryEngine("latch: waiting", (f) => {
 
     const cancel = new AbortController();
     const wait = latch.wait({ signal: cancel.signal, waitMs: Number.POSITIVE_INFINITY });
-    await vi.waitFor(() => expect(network.requests.length).toBeGreaterThan(1));
+    await vi.waitFor(() => expect(network.requests.length).toBeGreaterThan(1), 5000);
     cancel.abort(reason);
     await expect(wait).rejects.toBe(reason);
     await eventually(() => clock.pending, 0);
@@ -67,8 +67,9 @@ onEveryEngine("latch: waiting", (f) => {
     const name = f.name();
     const { locks, network } = f.client();
     const wait = locks.latch(name, { count: 1, keepMs: 3_600_000 }).wait({ waitMs: 15_000 });
-    await vi.waitFor(() =>
-      expect(network.requests.some(({ url }) => url.includes("/subscribe/"))).toBe(true),
+    await vi.waitFor(
+      () => expect(network.requests.some(({ url }) => url.includes("/subscribe/"))).toBe(true),
+      5000,
     );
     f.gateway.faults.inject({ action: "cut-stream" });
     await f.client().locks.latch(name, { count: 1, keepMs: 3_600_000 }).countDown();

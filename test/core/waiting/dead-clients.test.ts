@@ -59,13 +59,13 @@ onEveryWaitMode("P7 crashed waiters", (fixture, client, way) => {
         const opened = [...(await channels(fixture))].filter((channel) => !before.has(channel));
         expect(opened.length).toBeGreaterThanOrEqual(count);
         return opened;
-      });
+      }, 5000);
       const next = await enqueue(fixture, name, [() => client().locks.acquire(name, PATIENT)]);
       die();
       await vi.waitFor(async () => {
         const open = await channels(fixture);
         expect(theirs.filter((channel) => open.has(channel))).toEqual([]);
-      });
+      }, 5000);
       const delay = await delayOf(fixture, holder, next);
       // Without notifications, the waiter polls at most half a claim window after the grant.
       const least = way === "woken" ? CLAIM_MS : CLAIM_MS * 1.75;

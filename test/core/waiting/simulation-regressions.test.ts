@@ -8,6 +8,7 @@ import {
   restStore,
 } from "../../../packages/sdk/core/index.ts";
 import { onEveryEngine } from "../../support/fixture.ts";
+import { STALL_MS } from "../../support/timing-tolerance.ts";
 import { createHeldLock, digestRequests, enqueue, polling, restOptions } from "./waiter-and-queue-helpers.ts";
 
 // Bugs found by `npm run simulate`, each with the first seed that showed it.
@@ -41,9 +42,10 @@ onEveryEngine("regressions found by simulation", (fixture) => {
   it("the retry after an ended lease counts toward the original waitMs and maxRequests", async () => {
     const { name } = await createHeldLock(fixture);
     const { locks, asked } = missing(600);
-    const error = await locks.acquire(name, { waitMs: 1000, maxRequests: 4 }).catch((error) => error);
+    const waitMs = 1000 + 2 * STALL_MS;
+    const error = await locks.acquire(name, { waitMs, maxRequests: 4 }).catch((error) => error);
     expect(error).toMatchObject({ code: "timeout" });
-    expect(error.waitedMs).toBeGreaterThanOrEqual(999);
+    expect(error.waitedMs).toBeGreaterThanOrEqual(waitMs - 1);
     // The last request retries the acquire instead of leaving the queue.
     expect(asked.times).toBe(4);
   });

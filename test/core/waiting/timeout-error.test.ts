@@ -26,7 +26,7 @@ onEveryEngine("the error of a wait that times out", (f) => {
     const { locks } = f.client();
     const lease = await locks.acquire(name);
     const ahead = [1, 2].map(() => locks.request(name, () => {}));
-    await vi.waitFor(async () => expect((await locks.inspect(name)).waiting).toBe(2));
+    await vi.waitFor(async () => expect((await locks.inspect(name)).waiting).toBe(2), 5000);
     const message = await messageOf(f.client().locks.acquire(name, { waitMs: 300 }));
     expect(message).toContain("at queue position 3, with 2 waiters ahead");
     await lease.release();

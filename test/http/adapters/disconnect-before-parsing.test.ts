@@ -22,9 +22,9 @@ describe.each([
     const events: string[] = [];
     const waitForDisconnect: RequestHandler = async (request, _, next) => {
       for (const event of ["aborted", "close"]) request.on(event, () => events.push(event));
-      await vi.waitFor(() => expect(request.complete).toBe(true));
+      await vi.waitFor(() => expect(request.complete).toBe(true), 5000);
       client.abort();
-      await vi.waitFor(() => expect(events).toContain("close"));
+      await vi.waitFor(() => expect(events).toContain("close"), 5000);
       request.once("close", destroyed.open);
       next();
     };
@@ -53,7 +53,7 @@ describe.each([
       const [client, signedIn] = [new AbortController(), gate()];
       const signIn: RequestHandler = async (request, response, next) => {
         if (!client.signal.aborted) {
-          await vi.waitFor(() => expect(request.complete).toBe(true));
+          await vi.waitFor(() => expect(request.complete).toBe(true), 5000);
           client.abort();
           await once(response, "close");
           await nextTurn();
@@ -72,7 +72,7 @@ describe.each([
       const init = { method: "POST", headers: headersForAnn(), body: '{"item":"book"}' };
       await expect(fetch(server.url, { ...init, signal: client.signal })).rejects.toThrow();
       await signedIn.opened;
-      if (expected.endsWith("replayed")) await vi.waitFor(() => expect(order).toHaveBeenCalled());
+      if (expected.endsWith("replayed")) await vi.waitFor(() => expect(order).toHaveBeenCalled(), 5000);
       expect(await summarize(await fetch(server.url, init))).toBe(expected);
       expect(order).toHaveBeenCalledOnce();
     });

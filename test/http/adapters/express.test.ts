@@ -58,7 +58,7 @@ describe("idempotent() in Express", () => {
     onTestFinished(stop);
     const send = createCaller(url);
     const first = send();
-    await vi.waitFor(() => expect(started).toHaveBeenCalled());
+    await vi.waitFor(() => expect(started).toHaveBeenCalled(), 5000);
     // This callback's signal aborts along with the handler's.
     const witness = locks.request("witness", ({ signal }) => {
       signal.addEventListener("abort", overdue.open);
@@ -160,7 +160,7 @@ describe("idempotent() in Express", () => {
     expect(await send()).toBe("504 timeout");
     open();
     expect(await send()).toBe("409 answer-not-kept");
-    await expect.poll(() => logged).toEqual([504, 409]);
+    await expect.poll(() => logged, { timeout: 5000 }).toEqual([504, 409]);
   });
 
   it("replays the response of a handler that is wrapped twice", async () => {

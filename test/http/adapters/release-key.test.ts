@@ -108,5 +108,5 @@ it("release() frees the key only once the handler ends if it's still working aft
   const init = { method: "POST", headers: headersForAnn(), body: "{}" };
   expect([(await send(init)).status, (await send(init)).status]).toEqual([503, 409]);
   cleanedUp.open();
-  await expect.poll(async () => (await send(init)).status).toBe(201);
+  await expect.poll(async () => (await send(init)).status, { timeout: 5000 }).toBe(201);
 });

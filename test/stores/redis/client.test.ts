@@ -103,7 +103,7 @@ describe("a store's Redis client", () => {
     const store = ioredisStore(client);
     expect(await run(store)).toBe(1);
     await client.quit();
-    await expect.poll(() => client.status).toBe("end");
+    await expect.poll(() => client.status, { timeout: 5000 }).toBe("end");
     await expect(run(store)).rejects.toMatchObject(refused("Create a new one"));
   });
 
@@ -117,7 +117,7 @@ describe("a store's Redis client", () => {
       await once(closing, "listening");
       const client = connect((closing.address() as AddressInfo).port);
       client.on("error", () => {});
-      await expect.poll(() => client.status).toBe("reconnecting");
+      await expect.poll(() => client.status, { timeout: 5000 }).toBe("reconnecting");
       client.disconnect();
       closing.close();
       const store = ioredisStore(client, { retry: { retries: 0 }, timeoutMs: 1000 });

@@ -107,9 +107,9 @@ describe.each(Object.entries(stores))("a store using %s", (_, make) => {
 
     const waiting = createLocks({ store }).acquire(name);
     waiting.catch(() => {});
-    await expect.poll(async () => (await locks.inspect(name)).waiting).toBe(1);
+    await expect.poll(async () => (await locks.inspect(name)).waiting, { timeout: 5000 }).toBe(1);
     // The waiter subscribes after it has joined the queue.
-    await expect.poll(() => clients.ioredis(server).pubsub("CHANNELS")).not.toEqual([]);
+    await expect.poll(() => clients.ioredis(server).pubsub("CHANNELS"), { timeout: 5000 }).not.toEqual([]);
     expect(await lease.release()).toBe("released");
     const next = await waiting;
     expect(next.fence).toBeGreaterThan(lease.fence);

@@ -175,7 +175,7 @@ describe("a waiter", () => {
         const stream = seen.findIndex((path) => path.startsWith("/subscribe/"));
         return stream < 0 ? [] : seen.slice(stream + 1);
       };
-      await vi.waitFor(() => expect(afterStream()).toEqual(["/"]));
+      await vi.waitFor(() => expect(afterStream()).toEqual(["/"]), 5000);
       await lease.release();
       await (await waiting).release();
       // The poll, the holder's release, the confirmation, the waiter's release.

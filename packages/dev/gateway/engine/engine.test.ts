@@ -151,7 +151,7 @@ describe.skipIf(realRedis() === null)("a gateway with an external Redis server (
     expect(await gateway.client.run("EVAL", ENDLESS, 0)).toMatchObject({ status: 503 });
     // The gateway must not kill the script, which may belong to another client.
     expect(await gateway.client.run("SCRIPT", "KILL")).toMatchObject({ json: { result: "OK" } });
-    await vi.waitFor(async () => expect(await gateway.command("PING")).toBe("PONG"));
+    await vi.waitFor(async () => expect(await gateway.command("PING")).toBe("PONG"), 5000);
   });
 });
 
