@@ -128,7 +128,7 @@ describe("the acks option with a primary and two replicas", () => {
       const lease = await holder.locks.acquire(name, { ttlMs: TTL_MS });
       const waiting = waiter.locks.acquire(name, { ttlMs: TTL_MS }).catch((error: unknown) => error);
       await vi.waitFor(async () => expect((await holder.locks.inspect(name)).waiting).toBe(1), 5000);
-      if (kind === "restStore") await vi.waitFor(() => expect(looksAfterStream(waiter)).toBe(1), 5000);
+      if (kind === "restStore") await vi.waitFor(() => expect(looksAfterStream(waiter)).toBe(1), 3000);
       await pause(1);
       await lease.release();
       expect(await waiting).toMatchObject(tooFew(1, 2));

@@ -38,7 +38,7 @@ onEveryEngine("a client whose locks are on shards with different clocks", (f) =>
     const caughtUp = gate();
     const locks = createLocks({ store: shards(elsewhere, caughtUp.open) });
     const turn = locks.acquire(name, { ttlMs: 2000 });
-    await caughtUp.opened;
+    await Promise.race([caughtUp.opened, turn]);
     await locks.acquire(elsewhere);
     await lease.release();
 

@@ -58,7 +58,10 @@ onEveryEngine("a client's notification stream", (fixture) => {
     expect(place?.commands[0]).toContain("wait");
     expect(stream?.url).toContain("/subscribe/");
     expect(poll?.commands).toEqual(place?.commands);
-    expect((poll?.startedAt ?? 0) - (stream?.startedAt ?? 0)).toBeGreaterThanOrEqual(149);
+    const pollDelayMs = (poll?.startedAt ?? 0) - (stream?.startedAt ?? 0);
+    expect(pollDelayMs).toBeGreaterThanOrEqual(149);
+    // A heartbeat poll would look the same, and can come after 3,750 ms.
+    expect(pollDelayMs).toBeLessThan(3000);
     await holder.release();
     await (await waiting).release();
     // The confirmation and the release.

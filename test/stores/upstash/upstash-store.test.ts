@@ -175,7 +175,8 @@ describe("a waiter", () => {
         const stream = seen.findIndex((path) => path.startsWith("/subscribe/"));
         return stream < 0 ? [] : seen.slice(stream + 1);
       };
-      await vi.waitFor(() => expect(afterStream()).toEqual(["/"]), 5000);
+      // A heartbeat poll would look the same, and can come after 3,750 ms.
+      await vi.waitFor(() => expect(afterStream()).toEqual(["/"]), 3000);
       await lease.release();
       await (await waiting).release();
       // The poll, the holder's release, the confirmation, the waiter's release.
