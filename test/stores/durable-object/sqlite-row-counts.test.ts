@@ -28,7 +28,8 @@ const USES: Readonly<Record<string, (name: string) => Promise<unknown>>> = {
   update: (name) => locks.update(name, () => "1"),
   "a guarded key": (name) => guard.set(name, "value", { fence: 1 }),
   inspect: () => locks.inspect(`once:${seedId(0)}`),
-  forceRelease: (name) => locks.acquire(name).then(() => locks.forceRelease(name)),
+  // The holder doesn't know that it lost the lease, so its renewal would count toward a later operation.
+  forceRelease: (name) => locks.acquire(name, { renew: false }).then(() => locks.forceRelease(name)),
   "a page of names": () => locks.list({ limit: 10 }),
   "a page of locks": () => listLocks(store, NAMESPACE, { limit: 10 }),
   once: (name) => once(name, () => 1),
