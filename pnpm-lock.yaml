@@ -102,7 +102,7 @@ importers:
         version: 2.6.13
       '@hono/node-server':
         specifier: 'catalog:'
-        version: 2.2.0(hono@5.0.9)
+        version: 2.2.0(hono@5.0.10)
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -771,10 +771,10 @@ importers:
         version: 1.16.0(@noble/hashes@2.5.1)
       '@hono/node-server':
         specifier: 2.2.0
-        version: 2.2.0(hono@5.0.9)
+        version: 2.2.0(hono@5.0.10)
       '@hono/zod-openapi':
         specifier: 1.8.1
-        version: 1.8.1(hono@5.0.9)(zod@4.7.3)
+        version: 1.8.1(hono@5.0.10)(zod@4.7.3)
       '@noble/hashes':
         specifier: 2.5.1
         version: 2.5.1
@@ -809,8 +809,8 @@ importers:
         specifier: 0.2.4
         version: 0.2.4
       hono:
-        specifier: 5.0.9
-        version: 5.0.9
+        specifier: 5.0.10
+        version: 5.0.10
       ioredis:
         specifier: 6.2.0
         version: 6.2.0(supports-color@10.2.2)
@@ -904,7 +904,7 @@ importers:
         version: 2.6.13
       '@hono/node-server':
         specifier: 'catalog:'
-        version: 2.2.0(hono@5.0.9)
+        version: 2.2.0(hono@5.0.10)
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -4328,10 +4328,6 @@ packages:
     resolution: {integrity: sha512-OH31GpzzgCwmOhDeKvGfl32/CSjhB9KfvDuBvw3uruuLIWWwPjlTCiiflUaKzp2ejLBwGfv5uyRE/ZtJSMVfRw==}
     engines: {node: '>=22.12.0'}
 
-  hono@5.0.9:
-    resolution: {integrity: sha512-J7sonTp50wpQTaiq7zAhKtBbkGMEdZ6/krYQVXItTSCd/DOg9sV9XbLakgJU7PBYatNLeiRpmtrKUzHs0PUejg==}
-    engines: {node: '>=22.12.0'}
-
   hookable@5.5.3:
     resolution: {integrity: sha512-Yc+BQe8SvoXH1643Qez1zqLRmbA5rCL+sSmk6TVos0LWVfNIB7PGncdlId77WzLGSIB5KaWgTaNTs2lNVEI6VQ==}
 
@@ -6424,10 +6420,6 @@ snapshots:
     dependencies:
       hono: 5.0.10
 
-  '@hono/node-server@2.2.0(hono@5.0.9)':
-    dependencies:
-      hono: 5.0.9
-
   '@hono/zod-openapi@1.8.1(hono@5.0.10)(zod@4.7.3)':
     dependencies:
       '@asteasolutions/zod-to-openapi': 9.1.0(zod@4.7.3)
@@ -6436,22 +6428,9 @@ snapshots:
       openapi3-ts: 4.6.2
       zod: 4.7.3
 
-  '@hono/zod-openapi@1.8.1(hono@5.0.9)(zod@4.7.3)':
-    dependencies:
-      '@asteasolutions/zod-to-openapi': 9.1.0(zod@4.7.3)
-      '@hono/zod-validator': 0.9.4(hono@5.0.9)(zod@4.7.3)
-      hono: 5.0.9
-      openapi3-ts: 4.6.2
-      zod: 4.7.3
-
   '@hono/zod-validator@0.9.4(hono@5.0.10)(zod@4.7.3)':
     dependencies:
       hono: 5.0.10
-      zod: 4.7.3
-
-  '@hono/zod-validator@0.9.4(hono@5.0.9)(zod@4.7.3)':
-    dependencies:
-      hono: 5.0.9
       zod: 4.7.3
 
   '@iconify-json/simple-icons@1.2.106':
@@ -8572,8 +8551,6 @@ snapshots:
       '@types/hast': 3.0.5
 
   hono@5.0.10: {}
-
-  hono@5.0.9: {}
 
   hookable@5.5.3: {}
 

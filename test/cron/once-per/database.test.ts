@@ -38,7 +38,7 @@ onEveryEngine("oncePer", (f) => {
     expect(history.filter(({ state }) => state !== "skipped")).toHaveLength(hasRun ? 2 : 1);
   });
 
-  it("runs once if schedules race on a store that ignores the option, as an older Durable Object does", async () => {
+  it("runs once if schedules race on custom commands that ignore the option", async () => {
     const [job, work, store] = [f.name(), vi.fn(), redisStore()];
     const commands = storeCommands(store);
     const cron = createCronOver({

@@ -1,13 +1,10 @@
 import { expect, it, vi } from "vitest";
 import { DAY_MS, HOUR_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { throwing } from "../../cron/client-helpers.ts";
-import { onEveryEngine } from "../../support/fixture.ts";
 import {
   createStoreForVersion,
-  currentVersion,
   forEachVersionPair,
   type PackageVersion,
-  release,
 } from "../../support/mixed-versions.ts";
 import { createBilling } from "../billing-job.ts";
 
@@ -59,21 +56,16 @@ forEachVersionPair(
         expect(work).toHaveBeenCalledTimes(day);
       }
     });
+
+    it("keeps its periods, and refuses a call that omits the oncePer that the other version stored", async () => {
+      const [job, work, cron] = [f.name(), vi.fn(), cronOf(second)];
+      const { occurrence } = await cronOf(first).run(deliveryAt(job, 1, 2), throwing("declined"));
+      await cron.run(deliveryAt(job, 2, 6), () => {});
+      await cronOf(first).run(deliveryAt(job, 3, 6), () => {});
+      await expect(cron.run({ job, occurrence: timeOn(3, 9) }, work)).rejects.toThrow("it has oncePer");
+      expect(work).not.toHaveBeenCalled();
+      const [missed] = await cron.missed(job, { schedule: "0 6 * * *", since: new Date(occurrence) });
+      expect(missed).toMatchObject({ occurrence, state: "failed" });
+    });
   },
 );
-
-onEveryEngine("a job whose oncePer the current version stored", (f) => {
-  const cronOf = (version: PackageVersion) =>
-    version.cron.createCron({ store: createStoreForVersion(version, f) });
-
-  it("keeps its periods while the release runs it, including those from before", async () => {
-    const [job, work, older, newer] = [f.name(), vi.fn(), cronOf(release), cronOf(currentVersion)];
-    const { occurrence } = await older.run(deliveryAt(job, 1, 2), throwing("declined"));
-    await newer.run(deliveryAt(job, 2, 6), () => {});
-    await older.run(deliveryAt(job, 3, 6), () => {});
-    await expect(newer.run({ job, occurrence: timeOn(3, 9) }, work)).rejects.toThrow("it has oncePer");
-    expect(work).not.toHaveBeenCalled();
-    const [missed] = await newer.missed(job, { schedule: "0 6 * * *", since: new Date(occurrence) });
-    expect(missed).toMatchObject({ occurrence, state: "failed" });
-  });
-});

@@ -165,31 +165,25 @@ onRealEngine("a client and a lock service with different versions", (f) => {
       occurrence: new Date(Date.UTC(2026, 0, day, hour)),
     });
 
-    it("runs each day once if both versions' clients use the current service, on different schedules", async () => {
-      const [job, work] = [f.name(), vi.fn()];
-      const [older, newer] = [cronOf(release, currentVersion), cronOf(currentVersion, currentVersion)];
-      for (const [day, first, second] of [
-        [1, older, newer],
-        [2, newer, older],
-        [3, older, newer],
-      ] as const) {
-        await first.run({ ...deliveryAt(job, day, first === older ? 2 : 6), oncePer: "day" }, work);
-        await second.run({ ...deliveryAt(job, day, second === older ? 2 : 6), oncePer: "day" }, work);
-        expect(work).toHaveBeenCalledTimes(day);
-      }
-      await expect(newer.run({ job, occurrence: "manual" }, work)).rejects.toThrow("it has oncePer");
-      expect(work).toHaveBeenCalledTimes(3);
-    });
-
-    it("is rejected by the release's service before it runs, unlike a job without the option", async () => {
-      const [job, work, cron] = [f.name(), vi.fn(), cronOf(currentVersion, release)];
-      await expect(cron.run({ ...deliveryAt(job, 1, 2), oncePer: "day" }, work)).rejects.toMatchObject({
-        code: "invalid-argument",
-        message: expect.stringContaining("oncePer"),
-      });
-      expect(work).not.toHaveBeenCalled();
-      expect(await cron.run(deliveryAt(job, 1, 2), work)).toMatchObject({ outcome: "ran" });
-    });
+    it.each([release, currentVersion])(
+      "runs each day once if both versions' clients use different schedules, service $name",
+      async (service) => {
+        const [job, work] = [f.name(), vi.fn()];
+        const [older, newer] = [cronOf(release, service), cronOf(currentVersion, service)];
+        for (const [day, first, second] of [
+          [1, older, newer],
+          [2, newer, older],
+          [3, older, newer],
+        ] as const) {
+          await first.run({ ...deliveryAt(job, day, first === older ? 2 : 6), oncePer: "day" }, work);
+          await second.run({ ...deliveryAt(job, day, second === older ? 2 : 6), oncePer: "day" }, work);
+          expect(work).toHaveBeenCalledTimes(day);
+        }
+        for (const cron of [older, newer])
+          await expect(cron.run({ job, occurrence: "manual" }, work)).rejects.toThrow("it has oncePer");
+        expect(work).toHaveBeenCalledTimes(3);
+      },
+    );
   });
 
   describe.each(pairs)("client $client.name, service $service.name", ({ client, service }) => {

@@ -12,6 +12,7 @@ export const FORMAT_COMMITS = [
   "ad821b55", // The first release
   "0b54be75", // Steps, run sources, and replayed admin requests
   "a95ae31f", // `oncePer` runs, steps' deadlines, protected leases, denials, and grouped losses
+  "ce00f20b", // A job's `oncePer`, its extra runs, and step lists
 ] as const;
 
 export type FormatCommit = (typeof FORMAT_COMMITS)[number];

@@ -110,6 +110,38 @@ forEachFixture("oncePerRuns", "runs with oncePer, before and after a change of t
   });
 });
 
+forEachFixture(
+  "storedOncePer",
+  "a job's oncePer, after a finished day, a missed day, and an extra run",
+  (f) => {
+    const cron = () => createCron({ store: f.store });
+    const { job } = UTC_RUN;
+
+    it("a call that omits the option is refused, unless it's for the day's own run", async () => {
+      const work = vi.fn();
+      await expect(cron().run({ job, occurrence: atHour(33) }, work)).rejects.toMatchObject({
+        code: "refused",
+        message: expect.stringContaining("it has oncePer"),
+      });
+      expect(work).not.toHaveBeenCalled();
+      expect(await cron().run({ job, occurrence: atHour(30) }, work)).toMatchObject({ outcome: "ran" });
+    });
+
+    it("missed doesn't list the finished day under another schedule", async () => {
+      const moved = { schedule: "0 2 * * *", timeZone: "UTC", since: new Date(atHour(0)) };
+      expect(await cron().missed(job, moved)).toMatchObject([{ scheduledAt: new Date(atHour(26)) }]);
+    });
+
+    it("the extra run doesn't run again, and doesn't cover the missed day", async () => {
+      expect(await cron().run({ job, occurrence: "extra run: test" }, vi.fn())).toMatchObject({
+        why: "succeeded",
+        result: "extra",
+      });
+      expect((await cron().status()).jobs).toMatchObject([{ job, overdueSince: new Date(atHour(30)) }]);
+    });
+  },
+);
+
 forEachFixture("platformJobs", "platform deliveries", (f) => {
   it("withQStash runs only a new message", async () => {
     const work = vi.fn();

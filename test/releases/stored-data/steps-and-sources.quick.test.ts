@@ -1,6 +1,11 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { faultyFetch } from "../../../packages/dev/testing/index.ts";
+import { restStore } from "../../../packages/sdk/core/index.ts";
 import { createCron, step } from "../../../packages/sdk/cron/index.ts";
 import * as platforms from "../../../packages/sdk/cron/platforms/index.ts";
+import { acquireAndBeginScript } from "../../../packages/sdk/once/commands/scripts.generated.ts";
+import { runsScript } from "../../cron/client-helpers.ts";
+import { TOKEN } from "../../support/fixture.ts";
 import { CHARGES, createBilling, remainingCalls } from "../billing-job.ts";
 import { isAtOrAfter } from "./formats.ts";
 import { CRASHED_NAMESPACE, CRASHED_RUN, DAY_MS, DECLINED_RUN, HOUR_MS } from "./inputs.ts";
@@ -30,6 +35,21 @@ forEachFixture("steps", "half-done runs", (f) => {
     const outcome = await createCron({ store: f.store, namespace: CRASHED_NAMESPACE }).run(CRASHED_RUN, job);
     expect(outcome).toMatchObject({ outcome: "ran", attempt: 2, result: CHARGES });
     expect(calls).toMatchObject(remainingCalls(f.expected.crashed, true));
+  });
+
+  const hasStepList = isAtOrAfter(f.commit, "ce00f20b");
+
+  it(`a resumed run reads its finished steps ${hasStepList ? "from their list" : "one at a time"}`, async () => {
+    const network = faultyFetch();
+    const store = restStore({ url: f.url, token: TOKEN, fetch: network.fetch });
+    const outcome = await createCron({ store }).run(DECLINED_RUN, createBilling(step).job);
+    expect(outcome).toMatchObject({ outcome: "ran", result: CHARGES });
+    const starts = network.requests.filter(({ commands }) => runsScript(acquireAndBeginScript)(commands, 0));
+    const names = f.expected.declined.map(({ name }) => name);
+    const requestedNames = names.filter((name) =>
+      starts.some(({ commands }) => commands.flat().includes(name)),
+    );
+    expect(requestedNames).toEqual(hasStepList ? ["charge:bob"] : names);
   });
 
   const hasDeadline = isAtOrAfter(f.commit, "a95ae31f");

@@ -57,8 +57,21 @@ export const JOB_SCENARIOS = {
       await cron.run(NEW_YORK_RUN, () => "again");
       await advance(6 * HOUR_MS);
       const { job, calls } = createBilling(build.step, decline);
-      await cron.run(UTC_RUN, job);
+      // From ce00f20b, this move leaves the day unclear until an operator forces its run.
+      await cron.run(UTC_RUN, job).catch(() => cron.run({ ...UTC_RUN, force: true }, job));
       return { calls };
+    },
+  },
+
+  storedOncePer: {
+    since: "ce00f20b",
+    async record({ build, store }) {
+      const cron = build.createCron({ store });
+      await advance(6 * HOUR_MS);
+      await cron.run(UTC_RUN, () => "done");
+      // The next day's run is missed.
+      await advance(27 * HOUR_MS);
+      await cron.run({ job: UTC_RUN.job, occurrence: "extra run: test" }, () => "extra");
     },
   },
 
