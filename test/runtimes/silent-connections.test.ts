@@ -4,7 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
-import { afterAll, beforeAll, describe, expect, it, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, type TestContext, vi } from "vitest";
 import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { freePort } from "../../packages/dev/testing/node/free-port.ts";
 import { bundleApp } from "../support/bundle-app.ts";
@@ -55,26 +55,32 @@ beforeAll(async () => {
 });
 afterAll(() => stack.disposeAsync());
 
-describe.each(RUNTIMES)("P15 on $runtime", ({ file, args, httpVersion, burstSize }) => {
-  it.concurrent.for(["restStore", "upstashStore", "createClient"] as const)(
+const KINDS = ["restStore", "upstashStore", "createClient"] as const;
+
+async function startHolder(
+  { file, args, burstSize }: (typeof RUNTIMES)[number],
+  { kind, ttlMs }: Pick<HolderConfig, "kind" | "ttlMs">,
+  onTestFinished: TestContext["onTestFinished"],
+) {
+  const front = await startTlsFront(kind === "createClient" ? serviceUrl : gatewayUrl);
+  onTestFinished(async () => await front[Symbol.asyncDispose]());
+  const name = crypto.randomUUID();
+  const config: HolderConfig = { kind, url: front.url, token: TOKEN, name, ttlMs, burstSize };
+  const holder = spawn(file, [...args, hostFile("silent-connection"), JSON.stringify(config)], {
+    ...processOptions,
+    stdio: ["pipe", "pipe", "inherit"],
+  });
+  onTestFinished(() => void holder.kill("SIGKILL"));
+  const lines = createInterface({ input: holder.stdout })[Symbol.asyncIterator]();
+  return { front, holder, nextStep: async (): Promise<string> => (await lines.next()).value };
+}
+
+describe.each(RUNTIMES)("P15 on $runtime", (runtime) => {
+  it.concurrent.for(KINDS)(
     "keeps a lock, opens an event stream, and exits if the connections of %s go silent twice",
     async (kind, { onTestFinished }) => {
-      await using front = await startTlsFront(kind === "createClient" ? serviceUrl : gatewayUrl);
-      const config: HolderConfig = {
-        kind,
-        url: front.url,
-        token: TOKEN,
-        name: crypto.randomUUID(),
-        burstSize,
-      };
-      const holder = spawn(file, [...args, hostFile("silent-connection"), JSON.stringify(config)], {
-        ...processOptions,
-        stdio: ["pipe", "pipe", "inherit"],
-      });
-      onTestFinished(() => void holder.kill("SIGKILL"));
+      const { front, holder, nextStep } = await startHolder(runtime, { kind, ttlMs: 4500 }, onTestFinished);
       const exit = once(holder, "exit");
-      const lines = createInterface({ input: holder.stdout })[Symbol.asyncIterator]();
-      const nextStep = async (): Promise<string> => (await lines.next()).value;
 
       for (const step of ["acquired", "renewed"]) {
         expect(await nextStep()).toBe(step);
@@ -86,7 +92,25 @@ describe.each(RUNTIMES)("P15 on $runtime", ({ file, args, httpVersion, burstSize
       holder.stdin.end("\n");
       expect(await nextStep()).toBe("handed over");
       expect(await exit).toEqual([0, null]);
-      expect(front.requests[0]?.httpVersion).toBe(httpVersion);
+      expect(front.requests[0]?.httpVersion).toBe(runtime.httpVersion);
+    },
+  );
+});
+
+// On Node 22, the unanswered request occupies the only connection.
+describe.each(RUNTIMES.filter(({ burstSize }) => burstSize > 1))("P15 on $runtime", (runtime) => {
+  it.concurrent.for(KINDS)(
+    "keeps a lock if one request of %s is lost, and new connections hang",
+    async (kind, { onTestFinished }) => {
+      // The lease is long enough that the first retry is a second late, and so takes a new connection.
+      const { front, holder, nextStep } = await startHolder(runtime, { kind, ttlMs: 7000 }, onTestFinished);
+      expect(await nextStep()).toBe("acquired");
+      const { connectionCount } = front.network;
+      front.network.silenceNewConnections();
+      front.ignoreNextRequest();
+      holder.stdin.write("\n");
+      expect(await nextStep()).toBe("renewed");
+      expect(front.network.connectionCount).toBeGreaterThan(connectionCount);
     },
   );
 });

@@ -19,6 +19,8 @@ export interface TcpProxy extends AsyncDisposable {
   cut(): void;
   /** Discards all data on the existing connections without closing them, as a NAT that forgot them does. */
   silence(): void;
+  /** Discards all data on connections that are opened from now on. The existing ones still work. */
+  silenceNewConnections(): void;
   /** Discards the server's next reply and drops that connection. */
   loseNextReply(): void;
 }
@@ -34,6 +36,7 @@ export async function startTcpProxy(targetPort: number): Promise<TcpProxy> {
   const silencedSockets = new WeakSet<Socket>();
   const stalledDirections = { up: false, down: false };
   let shouldDropNextReply = false;
+  let areNewConnectionsSilent = false;
   let connectionCount = 0;
 
   const server = createServer({ noDelay: true }, (client) => {
@@ -41,6 +44,7 @@ export async function startTcpProxy(targetPort: number): Promise<TcpProxy> {
     const pair = { client, upstream };
     socketPairs.add(pair);
     connectionCount++;
+    if (areNewConnectionsSilent) silencedSockets.add(client).add(upstream);
     const propagateClose = (socket: Socket, peerSocket: Socket) => {
       socket.on("error", () => peerSocket.destroy());
       // Use `end` instead of `destroy` so pending data still arrives.
@@ -92,6 +96,9 @@ export async function startTcpProxy(targetPort: number): Promise<TcpProxy> {
     cut: () => socketPairs.forEach(resetSockets),
     silence() {
       for (const { client, upstream } of socketPairs) silencedSockets.add(client).add(upstream);
+    },
+    silenceNewConnections() {
+      areNewConnectionsSilent = true;
     },
     loseNextReply() {
       shouldDropNextReply = true;

@@ -13,15 +13,19 @@ export interface TlsFront extends AsyncDisposable {
   readonly network: TcpProxy;
   /** The requests that have arrived. */
   readonly requests: readonly { readonly httpVersion: string; readonly isEventStream: boolean }[];
+  /** Leaves the next request unanswered, without closing its connection. */
+  ignoreNextRequest(): void;
 }
 
 /** @param delayMs - How long each request waits before it's forwarded. */
 export async function startTlsFront(targetUrl: string, delayMs = 0): Promise<TlsFront> {
   const requests: TlsFront["requests"][number][] = [];
+  let ignoredRequestNumber = 0;
   const options = { key: CERTIFICATE, cert: CERTIFICATE, allowHTTP1: true };
   const server = createSecureServer(options, async (request, response) => {
     const { httpVersion, headers } = request;
     requests.push({ httpVersion, isEventStream: headers.accept === "text/event-stream" });
+    if (requests.length === ignoredRequestNumber) return;
     if (delayMs > 0) await sleep(delayMs);
     forward(targetUrl, request, response);
   });
@@ -33,6 +37,9 @@ export async function startTlsFront(targetUrl: string, delayMs = 0): Promise<Tls
     url: `https://127.0.0.1:${network.port}`,
     network,
     requests,
+    ignoreNextRequest() {
+      ignoredRequestNumber = requests.length + 1;
+    },
     async [Symbol.asyncDispose]() {
       await network[Symbol.asyncDispose]();
       server.close();

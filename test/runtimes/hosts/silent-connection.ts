@@ -5,13 +5,14 @@ import { createLocks, type LockEvent, type Locks, restStore } from "holdfast";
 import { createClient } from "holdfast/client";
 import { upstashStore } from "holdfast/upstash";
 
-// Holds a lock while the test silences its connections twice. It prints each step, and waits for a line in reply.
+// Holds a lock while the test breaks its connections. It prints each step, and waits for a line in reply.
 
 export interface HolderConfig {
   readonly kind: keyof typeof FACTORIES;
   readonly url: string;
   readonly token: string;
   readonly name: string;
+  readonly ttlMs: number;
   /** How many calls run at once beforehand. Over HTTP/1.1, each leaves an idle connection in the pool. */
   readonly burstSize: number;
 }
@@ -29,7 +30,7 @@ const FACTORIES = {
   createClient: (url: string, token: string) => createClient({ url, token, onEvent }),
 };
 
-const { kind, url, token, name, burstSize }: HolderConfig = JSON.parse(process.argv[2] ?? "");
+const { kind, url, token, name, ttlMs, burstSize }: HolderConfig = JSON.parse(process.argv[2] ?? "");
 const connect = (): Pick<Locks, "request"> => FACTORIES[kind](url, token);
 const input = createInterface({ input: process.stdin });
 const lines = input[Symbol.asyncIterator]();
@@ -42,7 +43,7 @@ async function report(step: string): Promise<void> {
 const locks = connect();
 await Promise.all(Array.from({ length: burstSize }, (_, i) => locks.request(`${name}:${i}`, () => {})));
 let waiter: Promise<string> | undefined;
-await locks.request(name, { ttlMs: 4500 }, async ({ signal }) => {
+await locks.request(name, { ttlMs }, async ({ signal }) => {
   for (const step of ["acquired", "renewed"]) {
     await report(step);
     await new Promise<void>((resolve, reject) => {
