@@ -8,6 +8,7 @@ import { combineExtendReplies, extendLocks } from "./extend.ts";
 import { type HeldLease, isHeldLease } from "./held-lease.ts";
 import type { Lease, LeaseJSON } from "./lease.ts";
 import { coversLockTarget, describeLease } from "./lease-info.ts";
+import type { LeaseState } from "./lease-state.ts";
 import type { LeaseManager } from "./manager.ts";
 
 /** Links a nested lease to the outermost lease, which exists on the server. Shared across copies of this module. */
@@ -17,23 +18,23 @@ const OUTERMOST_LEASE = Symbol.for("holdfast.outermost");
  * Creates a nested view of a lease on the same lock, sharing its owner, fencing token, and deadline. Releasing the view
  * only ends that level. The lock is released with the outermost lease.
  *
- * @throws LockLostError or HoldfastError `invalid-argument` if `outerLease` has ended or doesn't cover the target; the
- * signal's reason if aborted.
+ * @param checkCall - Throws if the call must not go on. It runs both before and after any request to the store.
+ * @throws LockLostError or HoldfastError `invalid-argument` if `outerLease` has ended or doesn't cover the target.
  */
 export async function createNestedLease(
   manager: LeaseManager,
   outerLease: Lease,
   lockTarget: Target,
-  signal: AbortSignal | undefined,
+  checkCall: (leaseState: LeaseState) => void,
 ): Promise<Lease> {
   const lease = getOutermostLease(outerLease);
   checkLeaseCoversLock(lease, lockTarget);
-  signal?.throwIfAborted();
+  checkCall(lease.leaseState);
   // Nested work starts immediately, so first verify that an adopted lease is still held.
   if (!lease.leaseState.isConfirmed) await lease.extend();
   if (lease.keeper.commands !== manager.commands) await checkSameLock(manager, lease, lockTarget.name);
   checkLeaseCoversLock(lease, lockTarget);
-  signal?.throwIfAborted();
+  checkCall(lease.leaseState);
   return new NestedLease(lease, lockTarget);
 }
 
