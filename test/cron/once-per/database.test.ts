@@ -67,6 +67,38 @@ onEveryEngine("oncePer", (f) => {
     expect(billing.charged()).toBe("abc");
   });
 
+  describe.each([
+    ["Redis", redisStore],
+    ["the memory store", () => memoryStore()],
+  ])("while an earlier period is running on %s, a delivery", (_, connect) => {
+    async function startCatchUp() {
+      const [job, cron] = [f.name(), createCron({ store: connect() })];
+      const withDefaults = (daysAgo: number) => {
+        const { overlap: _overlap, whenRunning: _whenRunning, ...options } = deliveryAt(job, 2, daysAgo);
+        return options;
+      };
+      const [earlier, later] = [withDefaults(2), withDefaults(1)];
+      return { cron, earlier, later, catchUp: await startRun(cron, earlier) };
+    }
+
+    it("waits for it by default", async () => {
+      const { cron, later, catchUp } = await startCatchUp();
+      setTimeout(catchUp.end, 500);
+      expect(await cron.run(later, () => {})).toMatchObject({ outcome: "ran" });
+      await catchUp.outcome;
+    });
+
+    it("returns at once if it's a duplicate, or if overlap is skip", async () => {
+      const { cron, earlier, later, catchUp } = await startCatchUp();
+      const startedMs = Date.now();
+      expect(await cron.run(earlier, () => {})).toMatchObject({ why: "running" });
+      expect(await cron.run({ ...later, overlap: "skip" }, () => {})).toMatchObject({ why: "overlap" });
+      expect(Date.now() - startedMs).toBeLessThan(10_000);
+      catchUp.end();
+      await catchUp.outcome;
+    });
+  });
+
   it("costs a run one more request, even the job's first, and its duplicate two in all", async () => {
     const job = f.name();
     // This loads the scripts.
