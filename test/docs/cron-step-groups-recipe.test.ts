@@ -44,6 +44,18 @@ onEveryEngine("the cron guide's groups of steps, on a store without pages", (f) 
     expect(charges.size).toBe(TENANTS.length);
   });
 
+  it("get their turn under a request limit that the first groups would use up by failing", async () => {
+    const [job, charged] = [f.name(), new Set<string>()];
+    const healthyTenants = TENANTS.slice(150);
+    const charge = (tenant: string) =>
+      healthyTenants.includes(tenant) ? charged.add(tenant).size : Promise.reject(new Error("down"));
+    for (let count = 0; charged.size < healthyTenants.length; count++) {
+      expect(count).toBeLessThan(99);
+      await invoke(job, charge, 50);
+      await pass(2000);
+    }
+  });
+
   it("go on after a tenant fails, and retry only the rest of its group", async () => {
     const [job, retry] = [f.name(), vi.fn((_tenant: string) => "paid")];
     const charge = vi.fn((tenant: string) => (tenant === "t42" ? Promise.reject(new Error("down")) : "paid"));
