@@ -9,19 +9,22 @@ import { parseArgs } from "node:util";
 import { openDatabase } from "../../packages/cli/connect.ts";
 import { formatReport, type Report } from "../../packages/cli/doctor/report.ts";
 import type { CheckFinding } from "../../packages/cli/doctor/run-checks.ts";
+import { Failure } from "../../packages/cli/failures-and-exit-codes.ts";
 import { loadEnvironment } from "../../packages/cli/load-environment.ts";
 import { print } from "../../packages/cli/output/terminal-text.ts";
 import { cleanUp } from "./delete-test-keys.ts";
 import { MAX_COMMANDS, RESERVED_COMMANDS } from "./redis-command-budget.ts";
 
 // `npm run verify` runs `holdfast doctor` and the store contract tests against the database configured in the
-// environment, then deletes their keys. Exit codes: 0 if both pass, 1 otherwise, 2 for an invalid argument.
+// environment, then deletes their keys. Exit codes: 0 if both pass, 1 otherwise, 2 for an invalid argument, and 78
+// if the `--connection` file is invalid or conflicts with the environment.
 
 const ROOT = join(import.meta.dirname, "../..");
 const USAGE = `Usage: npm run verify -- [--connection FILE] [--max-commands NUMBER]
 The number is the most billed commands: at least ${2 * RESERVED_COMMANDS}, and ${MAX_COMMANDS} unless you name another.`;
 
 const { connection, maxCommands } = readArguments();
+if (connection !== undefined) checkConnectionFile(connection);
 // Ctrl-C stops the child process. This process keeps running to clean up.
 const interrupted = new AbortController();
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => interrupted.abort());
@@ -99,6 +102,16 @@ async function runNode(
   interrupted.signal.addEventListener("abort", () => child.kill());
   const [[code], output] = await Promise.all([once(child, "exit"), child.stdout && text(child.stdout)]);
   return interrupted.signal.aborted ? undefined : { code, output };
+}
+
+function checkConnectionFile(file: string): void {
+  try {
+    loadEnvironment(file);
+  } catch (error) {
+    if (!(error instanceof Failure)) throw error;
+    console.error(error.message);
+    process.exit(error.exitCode);
+  }
 }
 
 function readArguments() {

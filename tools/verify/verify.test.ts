@@ -2,8 +2,10 @@
 
 import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
+import { mkdtempDisposableSync, readFileSync, writeFileSync } from "node:fs";
 import { request } from "node:http";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { text as readText } from "node:stream/consumers";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import { type Gateway, startGateway } from "../../packages/dev/gateway/index.ts";
@@ -182,6 +184,20 @@ it("npm run verify doesn't start Vitest if no connection is configured", async (
   const { code, output } = await verifyAt({ url: "", token: "" }).ended;
   expect([code, output]).toEqual([1, expect.stringContaining("No connection is configured")]);
   expect(output).not.toContain("Test Files");
+});
+
+it("npm run verify exits with code 78 before sending any request if --connection is empty or conflicts with the environment", async () => {
+  using folder = mkdtempDisposableSync(join(tmpdir(), "holdfast-verify-test-"));
+  const file = join(folder.path, "staging.env");
+  writeFileSync(file, `UPSTASH_REDIS_REST_URL=${gateway.url}/staging\n`);
+  for (const [argument, message] of [
+    [file, "conflicts with the environment's UPSTASH_REDIS_REST_URL"],
+    ["", "cannot be read"],
+  ] as const) {
+    const { code, output } = await verify("--connection", argument).ended;
+    expect([code, output]).toEqual([78, expect.stringContaining(message)]);
+  }
+  expect((await gateway.meter.read()).requests).toBe(0);
 });
 
 it("npm run verify deletes its keys and exits with code 1 on SIGINT", async () => {
