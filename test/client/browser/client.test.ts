@@ -200,12 +200,13 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
         expect(await found(name)).toEqual({ held: true, waiting: 0 });
       });
 
-      it("uses a default TTL of at most 15 s", async () => {
+      it("uses a default TTL of 30 s", async () => {
+        const openedAt = Date.now();
         const page = await open("react", { name, ttl: "" });
         await shows(page, `${name} held`);
         const [holder] = (await service.directLocks.inspect(name)).holders;
-        expect(holder?.expiresAt).toBeGreaterThan(Date.now());
-        expect(holder?.expiresAt).toBeLessThanOrEqual(Date.now() + 15_000);
+        expect(holder?.expiresAt).toBeGreaterThanOrEqual(openedAt + 30_000);
+        expect(holder?.expiresAt).toBeLessThanOrEqual(Date.now() + 30_000);
       });
 
       it("releases the lock on release(), when the name changes, and on unmount", async () => {

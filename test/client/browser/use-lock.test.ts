@@ -133,7 +133,7 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)(
 
     it.each([
       ["held", {}],
-      ["failed", { ttlMs: 15_000 }],
+      ["failed", { ttlMs: 30_000 }],
     ])("becomes %s with the options %j", async (status, options) => {
       const page = await scene.open();
       await page.evaluate(

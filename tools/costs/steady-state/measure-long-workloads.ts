@@ -84,7 +84,7 @@ const EDITING_MS = HOUR_MS / 2;
 /** Skips the first few minutes, which include the acquisition's events and the resulting alerts. */
 const WARM_UP_MS = 4 * MINUTE_MS + 1000;
 /** Matches the `useLock` settings. */
-const EDITOR_LEASE = { ttlMs: 15_000, renew: { maxHoldMs: 24 * HOUR_MS } };
+const EDITOR_LEASE = { ttlMs: 30_000, renew: { maxHoldMs: 24 * HOUR_MS } };
 
 /**
  * Measures one hour of holding a lock through the service, with history enabled.

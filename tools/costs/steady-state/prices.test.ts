@@ -30,10 +30,10 @@ test("docs/concepts/costs.md states the shortest job intervals that fit in the U
   await expectFigures("docs/concepts/costs.md", "exhausts the free tier", /\d+(?=\smin)/g, intervals);
 });
 
-test("an editor's lease costs about 3,800 commands an hour, or 4,600 with useLock and alerts, as documented", async () => {
+test("an editor's lease costs about 2,000 commands an hour, or 2,700 with useLock and alerts, as documented", async () => {
   const lease = await measureEditor(false);
-  expect(lease.commands).toBeLessThan(3850);
-  expect(prices.editor.commands, "with the watch and alerts").toBeLessThan(4650);
+  expect(lease.commands).toBeLessThan(2050);
+  expect(prices.editor.commands, "with the watch and alerts").toBeLessThan(2750);
   const figures = [formatRounded(lease.commands), formatRounded(prices.editor.commands)];
   await expectFigures("docs/concepts/costs.md", "`useLock`", /\d+,\d{3}/g, figures);
 }, 120_000);

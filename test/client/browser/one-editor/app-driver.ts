@@ -4,7 +4,8 @@ import { type AppProcess, startApp } from "../../../platforms/start-example-apps
 
 // Helpers for starting the built examples/one-editor app and driving it as a user.
 
-const WAIT_OPTIONS = { timeout: 40_000, interval: 50 };
+/** Long enough for a frozen tab's 30-second lease to expire. */
+const WAIT_OPTIONS = { timeout: 55_000, interval: 50 };
 
 /** Starts the app with its own database, regardless of this process's environment variables. */
 export function startOneEditor(): Promise<AppProcess> {
