@@ -86,7 +86,11 @@ describe("isHeldBy", () => {
 
 it("inspecting a lock identifies its holder and waiters by user or API key label", async () => {
   const name = service.name();
-  const created = await call(KEY, "POST", "keys", { label: "importer", scopes: ["locks:acquire"] });
+  const created = await call(KEY, "POST", "keys", {
+    label: "importer",
+    scopes: ["locks:acquire"],
+    prefixes: [""],
+  });
   const { key } = (await created.json()) as { key: string };
   await clientOf("ann").acquire(name);
   for (const client of [clientOf("bob"), service.client({ token: key }).client])
@@ -115,7 +119,7 @@ describe("the locks:take-over scope", () => {
     const client = clientOf("bob", { scope, prefixes: ["mine:"] });
     await expect(client.acquire("theirs:1", { steal: true })).rejects.toThrow("cannot access this lock name");
     await expect(client.forceRelease("mine:1")).rejects.toThrow("requires the locks:admin scope");
-    const wanted = { label: "mine", scopes: ["locks:acquire"] };
+    const wanted = { label: "mine", scopes: ["locks:acquire"], prefixes: [""] };
     expect((await call(await signToken("bob", { scope }), "POST", "keys", wanted)).status).toBe(403);
   });
 });
@@ -125,7 +129,7 @@ describe("limits set by a JWT's expiry", () => {
 
   it("an API key created with a JWT can't expire later than the JWT", async () => {
     const token = await signToken("ann", { scope, seconds: 60 });
-    const wanted = { label: "mine", scopes: ["locks:admin"] };
+    const wanted = { label: "mine", scopes: ["locks:admin"], prefixes: [""] };
     const { expiresAt } = (await (await call(token, "POST", "keys", wanted)).json()) as { expiresAt: number };
     expect(expiresAt).toBeLessThanOrEqual(Date.now() + 60_000);
     expect((await call(token, "POST", "keys", { ...wanted, expiresAt: expiresAt + 1 })).status).toBe(403);
@@ -158,7 +162,11 @@ describe("limits set by a JWT's expiry", () => {
 
   it("an API key created with a JWT can't acquire a lease that lasts far beyond the JWT", async () => {
     const token = await signToken("ann", { scope, seconds: 60 });
-    const created = await call(token, "POST", "keys", { label: "mine", scopes: ["locks:acquire"] });
+    const created = await call(token, "POST", "keys", {
+      label: "mine",
+      scopes: ["locks:acquire"],
+      prefixes: [""],
+    });
     const { key } = (await created.json()) as { key: string };
     const acquire = (ttlMs: number) => call(key, "POST", `locks/${service.name()}/acquire`, { ttlMs });
     expect((await acquire(3_600_000)).status).toBe(401);
@@ -172,7 +180,7 @@ describe("limits set by a JWT's expiry", () => {
   });
 
   it("an admin JWT can still revoke an API key that never expires", async () => {
-    const created = await call(KEY, "POST", "keys", { label: "old", scopes: ["locks:read"] });
+    const created = await call(KEY, "POST", "keys", { label: "old", scopes: ["locks:read"], prefixes: [""] });
     const { id } = (await created.json()) as { id: string };
     expect((await call(await signToken("ann", { scope }), "DELETE", `keys/${id}`)).status).toBe(204);
   });

@@ -48,7 +48,7 @@ async function everything(): Promise<string[]> {
     return json;
   };
   const rateLimit = { requests: 1000, windowMs: 60_000 };
-  const rights = { scopes: ["locks:acquire", "locks:read", "locks:admin"], rateLimit };
+  const rights = { scopes: ["locks:acquire", "locks:read", "locks:admin"], prefixes: [""], rateLimit };
   const made = await ask("POST", "/v1/keys", { label: "acl", tenant: "acme", ...rights });
   for (const key of [OPERATOR_KEY, made.key]) {
     token = key;

@@ -29,7 +29,9 @@ it("a project created by holdfast init serves the dashboard under wrangler dev, 
     const [, script] = /src="\.(\/assets\/[^"]+\.js)"/.exec(await (await get("/")).text()) ?? [];
     expect((await get(`${script}`)).headers.get("content-type")).toMatch(/javascript/);
 
-    const { id, key } = JSON.parse(await keys("create", "--label", "web", "--scope", "locks:read", "--json"));
+    const { id, key } = JSON.parse(
+      await keys("create", "--label", "web", "--scope", "locks:read", "--prefix", "tab:", "--json"),
+    );
     const listLocks = async () => (await get("/v1/locks", { authorization: `Bearer ${key}` })).status;
     expect(await listLocks()).toBe(200);
     expect(await keys("list")).toContain(`${id}  "web"  locks:read  all locks`);

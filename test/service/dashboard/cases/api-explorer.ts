@@ -82,7 +82,7 @@ test("the explorer creates one key if Chromium resends the request, and leaves n
   using proxy = await startLossyProxy(scene.url);
   const countKeys = async () => (await scene.call("GET", "/v1/keys?contains=explorer")).json.total;
   const form = await openForm(page, "createKey", proxy.url);
-  await form.getByLabel("Body").fill('{ "label": "explorer", "scopes": ["locks:read"] }');
+  await form.getByLabel("Body").fill('{ "label": "explorer", "scopes": ["locks:read"], "prefixes": ["a:"] }');
   proxy.responsesToLose = 1;
   await button(form, "Send").click();
   await form.getByText("HTTP 201").waitFor();

@@ -18,6 +18,7 @@ async function submitKeyForm(page: Page, label: string): Promise<void> {
   await page.getByRole("link", { name: "Keys" }).click();
   await page.getByRole("button", { name: "New key" }).click();
   await page.getByLabel("Label").fill(label);
+  await page.getByLabel("Lock name prefixes").fill("invoice:");
   await page.getByLabel("Expires in").fill("30");
   await page.getByRole("button", { name: "Create key" }).click();
 }
