@@ -1,0 +1,85 @@
+import type { RunOptions } from "@holdfast/sdk";
+import { UnacknowledgedError } from "@holdfast/sdk/commands";
+import type { AuditEntry } from "../../protocol/index.ts";
+import { inBackground } from "../background-tasks.ts";
+import { toProblem } from "../instance/error-to-problem-details.ts";
+import type { ServiceContext } from "../instance/handler-types.ts";
+import type { KeyRecord } from "./api-key-records.ts";
+import { toActor, writeAuditEntry } from "./audit-log.ts";
+
+// Decides which privileged actions get an audit entry: those that took effect, and those that may have. The second kind
+// can't be left to the caller's retry, which may never come or may find nothing left to do.
+
+interface ActionEntry extends Pick<AuditEntry, "action" | "target" | "reason"> {
+  /** Whose log gets the entry. Default: the caller's tenant. */
+  readonly tenant?: string | undefined;
+}
+
+interface PrivilegedAction<Result> {
+  /** Must pass `options` to the store, which reports its retries through them. */
+  run(options: Pick<RunOptions, "onRetry">): Promise<Result>;
+  /** Default: every result means that it did. */
+  tookEffect?(result: Result): boolean;
+  /**
+   * Whether a resent command could get this result because its first copy took effect. Omit it if the store gives both
+   * copies the same reply.
+   */
+  mayHideEffect?(result: Result): boolean;
+}
+
+const UNCONFIRMED_REASON = "Unconfirmed, because the database didn't acknowledge it.";
+
+/** Runs a privileged action and records it. The entry never delays the result or changes it. */
+export function runAudited<Result>(
+  c: ServiceContext,
+  entry: ActionEntry,
+  { run, tookEffect = () => true, mayHideEffect }: PrivilegedAction<Result>,
+): Promise<Result> {
+  const { redis } = c.var.service;
+  const resendsBefore = redis.resends.count;
+  let wasRetried = false;
+  // The Redis client doesn't say which request it resent, so any resend during the action counts.
+  const mayHaveRunTwice = () => wasRetried || redis.resends.count > resendsBefore;
+  const recordUnconfirmed = () =>
+    recordAction(c, { ...entry, reason: `${UNCONFIRMED_REASON} ${entry.reason ?? ""}`.trim() });
+
+  const pendingResult = run({ onRetry: () => (wasRetried = true) }).then(
+    (result) => {
+      if (tookEffect(result)) recordAction(c, entry);
+      else if (mayHaveRunTwice() && mayHideEffect?.(result)) recordUnconfirmed();
+      return result;
+    },
+    (error: unknown) => {
+      // A rejection only rules out the copy that it answers.
+      if (mayHaveRunTwice() || !isRejection(error)) recordUnconfirmed();
+      throw error;
+    },
+  );
+  // A Worker would otherwise stop before the entry if the client disconnects, or if another action in the request fails.
+  inBackground(c)(pendingResult);
+  return pendingResult;
+}
+
+/** Whether the error shows that the command changed nothing. */
+function isRejection(error: unknown): boolean {
+  if (error instanceof UnacknowledgedError) return false;
+  return !["unavailable", "internal"].includes(toProblem(error).code);
+}
+
+/** Never delays the response or throws, because the action has already happened. */
+export function recordAction(c: ServiceContext, { tenant, ...entry }: ActionEntry): void {
+  const { service, principal } = c.var;
+  const namespace = service.namespaceOf({ tenant: tenant ?? principal.tenant });
+  inBackground(c)(writeAuditEntry(c, namespace, { ...toActor(principal), ...entry }));
+}
+
+/** Describes the key in the entry, because its ID means nothing once it's revoked. */
+export function keyChangeEntry(
+  action: "key-created" | "key-revoked",
+  { id, label, scopes, prefixes, tenant }: KeyRecord,
+): ActionEntry {
+  const names = prefixes.includes("")
+    ? "all names"
+    : prefixes.map((prefix) => JSON.stringify(prefix)).join(", ");
+  return { action, target: id, reason: `${label}: ${scopes.join(" ")} on ${names}`, tenant };
+}
