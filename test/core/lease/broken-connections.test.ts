@@ -8,9 +8,9 @@ type Condition = "work" | "hang" | "are reset";
 
 afterEach(() => void vi.unstubAllGlobals());
 
-onEveryEngine("P15 a renewed lease", (fixture) => {
-  /** Acquires a lease over a network whose existing and new connections can fail separately. */
-  async function acquireOverNetwork(ttlMs: number, roundTripMs: number) {
+onEveryEngine("P15 broken connections", (fixture) => {
+  /** Creates a client on a network whose existing and new connections can fail separately. */
+  function connect(roundTripMs: number) {
     const network: Record<Connections, Condition> = { existing: "work", new: "work" };
     const sentOver: Connections[] = [];
     const gatewayFetch = fetch;
@@ -25,12 +25,35 @@ onEveryEngine("P15 a renewed lease", (fixture) => {
     });
     // Stalls are tracked per host.
     const store = restStore({ url: `https://${crypto.randomUUID()}.test`, token: TOKEN });
-    const lease = await createLocks({ store }).acquire(fixture.name(), { ttlMs, renew: true });
-    return { lease, network, sentOver };
+    return { locks: createLocks({ store }), network, sentOver };
   }
 
+  async function acquireOverNetwork(ttlMs: number, roundTripMs: number) {
+    const { locks, ...rest } = connect(roundTripMs);
+    return { lease: await locks.acquire(fixture.name(), { ttlMs, renew: true }), ...rest };
+  }
+
+  it("a call's retry tries the existing connections if new ones hang", async () => {
+    const { locks, network } = connect(20);
+    Object.assign(network, { existing: "hang", new: "hang" });
+    await expect(locks.inspect(fixture.name())).rejects.toMatchObject({ code: "unavailable" });
+    network.existing = "work";
+    const lease = await locks.tryAcquire(fixture.name());
+    expect(await lease?.release()).toBe("released");
+  });
+
+  it("a call's first try after an outage takes a new connection, even if those stalled last", async () => {
+    const { locks, network, sentOver } = connect(200);
+    Object.assign(network, { existing: "hang", new: "hang" });
+    await expect(locks.inspect(fixture.name())).rejects.toMatchObject({ code: "unavailable" });
+    expect(sentOver.splice(0).at(-1)).toBe("new");
+    network.new = "work";
+    await locks.inspect(fixture.name());
+    expect(sentOver).not.toContain("existing");
+  });
+
   describe.each(["hang", "are reset"] as const)("if new connections %s", (condition) => {
-    it("survives one lost reply, and then stays on the existing connections", async () => {
+    it("a lease survives one lost reply, and then stays on the existing connections", async () => {
       const { lease, network, sentOver } = await acquireOverNetwork(30_000, 20);
       Object.assign(network, { existing: "hang", new: condition });
       await sleep(11_000);
@@ -48,7 +71,7 @@ onEveryEngine("P15 a renewed lease", (fixture) => {
         { ttlMs: 15_000, roundTripMs: 200 },
         { ttlMs: 30_000, roundTripMs: 500 },
       ])(
-        "survives if two seconds plus three round trips are left (TTL: $ttlMs ms, round trip: $roundTripMs ms)",
+        "a lease survives if two seconds plus three round trips are left (TTL: $ttlMs ms, round trip: $roundTripMs ms)",
         async ({ ttlMs, roundTripMs }) => {
           const { lease, network } = await acquireOverNetwork(ttlMs, roundTripMs);
           Object.assign(network, { existing: "hang", new: condition });
