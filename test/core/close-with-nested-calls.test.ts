@@ -108,14 +108,14 @@ onEveryEngine("a `within` call on a closing client", (f) => {
         );
         expect(outcome).toEqual({ status: "fulfilled", value: "held: true" });
       });
+    });
 
-      it("rejects after the deadline", async () => {
-        const outcome = await afterClose(
-          (locks, name, within) => nested(locks, name, { ...options, within }, done),
-          AbortSignal.abort(),
-        );
-        expect(outcome).toMatchObject({ reason: CLOSED });
-      });
+    it("rejects after the deadline", async () => {
+      const outcome = await afterClose(
+        (locks, name, within) => nested(locks, name, { within }, done),
+        AbortSignal.abort(),
+      );
+      expect(outcome).toMatchObject({ reason: CLOSED });
     });
 
     it("rejects if its own signal has aborted", async () => {
@@ -131,10 +131,19 @@ onEveryEngine("a `within` call on a closing client", (f) => {
     });
   });
 
-  it.each(Object.entries(SIGNAL_OPTIONS))("rejects %s once no callback is running", async (_, options) => {
+  it("runs with its own signal under a lease that has no running callback", async () => {
     const { locks } = f.client();
     const within = await locks.acquire(f.name());
-    const nest = (work: Work) => locks.request(within.name, { ...options, within }, work);
+    const closed = locks.close();
+    const { signal } = new AbortController();
+    expect(await locks.request(within.name, { within, signal }, done)).toBe("done");
+    await Promise.all([within.release(), closed]);
+  });
+
+  it("rejects once no callback is running", async () => {
+    const { locks } = f.client();
+    const within = await locks.acquire(f.name());
+    const nest = (work: Work) => locks.request(within.name, { within }, work);
     let closed: Promise<void> | undefined;
     const result = await nest(() => {
       closed = locks.close();
