@@ -103,7 +103,7 @@ describe.each(RUNTIMES.filter(({ burstSize }) => burstSize > 1))("P15 on $runtim
     "keeps a lock if one request of %s is lost, and new connections hang",
     async (kind, { onTestFinished }) => {
       // The lease is long enough that the first retry is a second late, and so takes a new connection.
-      const { front, holder, nextStep } = await startHolder(runtime, { kind, ttlMs: 7000 }, onTestFinished);
+      const { front, holder, nextStep } = await startHolder(runtime, { kind, ttlMs: 9000 }, onTestFinished);
       expect(await nextStep()).toBe("acquired");
       const { connectionCount } = front.network;
       front.network.silenceNewConnections();

@@ -33,24 +33,26 @@ onEveryEngine("P15 broken connections", (fixture) => {
     return { lease: await locks.acquire(fixture.name(), { ttlMs, renew: true }), ...rest };
   }
 
-  it("a call's retry tries the existing connections if new ones hang", async () => {
+  it("a call that waits recovers over the existing connections if new ones hang", async () => {
     const { locks, network } = connect(20);
     Object.assign(network, { existing: "hang", new: "hang" });
-    await expect(locks.inspect(fixture.name())).rejects.toMatchObject({ code: "unavailable" });
+    const acquiring = locks.acquire(fixture.name());
+    await sleep(100);
     network.existing = "work";
-    const lease = await locks.tryAcquire(fixture.name());
-    expect(await lease?.release()).toBe("released");
+    expect(await (await acquiring).release()).toBe("released");
   });
 
-  it("a call's first try after an outage takes a new connection, even if those stalled last", async () => {
-    const { locks, network, sentOver } = connect(200);
-    Object.assign(network, { existing: "hang", new: "hang" });
-    await expect(locks.inspect(fixture.name())).rejects.toMatchObject({ code: "unavailable" });
-    expect(sentOver.splice(0).at(-1)).toBe("new");
-    network.new = "work";
-    await locks.inspect(fixture.name());
-    expect(sentOver).not.toContain("existing");
-  });
+  it.each([3000, 5000, 7000])(
+    "a call succeeds if only new connections work just before its waitMs of %i ends",
+    async (waitMs) => {
+      const { locks, network } = connect(20);
+      Object.assign(network, { existing: "hang", new: "hang" });
+      const acquiring = locks.acquire(fixture.name(), { waitMs });
+      await sleep(waitMs - 500);
+      network.new = "work";
+      expect(await (await acquiring).release()).toBe("released");
+    },
+  );
 
   describe.each(["hang", "are reset"] as const)("if new connections %s", (condition) => {
     it("a lease survives one lost reply, and then stays on the existing connections", async () => {
@@ -58,12 +60,15 @@ onEveryEngine("P15 broken connections", (fixture) => {
       Object.assign(network, { existing: "hang", new: condition });
       await sleep(11_000);
       network.existing = "work";
+      await sleep(19_000);
+      expect(sentOver.splice(0)).toContain("new");
       await sleep(60_000);
       expect(await lease.release()).toBe("released");
-      expect(sentOver.filter((connections) => connections === "new")).toHaveLength(1);
+      expect(sentOver).not.toContain("new");
     });
 
     describe.each(["existing", "new"] as const)("during an outage after which only %s ones work", (kind) => {
+      const marginMs = kind === "new" && condition === "hang" ? 1000 : 2000;
       it.each([
         { ttlMs: 3500, roundTripMs: 10 },
         { ttlMs: 4500, roundTripMs: 100 },
@@ -71,11 +76,11 @@ onEveryEngine("P15 broken connections", (fixture) => {
         { ttlMs: 15_000, roundTripMs: 200 },
         { ttlMs: 30_000, roundTripMs: 500 },
       ])(
-        "a lease survives if two seconds plus three round trips are left (TTL: $ttlMs ms, round trip: $roundTripMs ms)",
+        `a lease survives if ${marginMs} ms plus three round trips are left (TTL: $ttlMs ms, round trip: $roundTripMs ms)`,
         async ({ ttlMs, roundTripMs }) => {
           const { lease, network } = await acquireOverNetwork(ttlMs, roundTripMs);
           Object.assign(network, { existing: "hang", new: condition });
-          await sleep(lease.remainingMs() - 2000 - 3 * roundTripMs);
+          await sleep(lease.remainingMs() - marginMs - 3 * roundTripMs);
           network[kind] = "work";
           await sleep(5000);
           expect(await lease.release()).toBe("released");

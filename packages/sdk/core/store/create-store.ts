@@ -103,14 +103,12 @@ export function storeFromTransport(
       options.onRetry?.({ attempt: 1, delayMs: 0, reason: "status" });
       options.onSend?.();
     };
-    let tryCount = 0;
     const tryOnce = async (attemptTimeoutMs: number) => {
       transport.check?.();
       options.signal?.throwIfAborted();
       options.onSend?.();
       const commands = nextCommand ? [command, nextCommand(attemptTimeoutMs)] : [command];
-      const tryOptions = { ...options, isRetry: tryCount++ > 0 };
-      const outcomes = await withTimeLimit(clock, attemptTimeoutMs, tryOptions, (signal) =>
+      const outcomes = await withTimeLimit(clock, attemptTimeoutMs, options, (signal) =>
         send(commands, signal, onResend),
       );
       return appendHostToFailure(

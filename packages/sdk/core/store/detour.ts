@@ -11,6 +11,11 @@ export interface ConnectionInit extends RequestInit {
 /** Calls `send` with options that avoid the runtime's shared connections. Browsers and Workers have no such option. */
 export type Detour = <T>(send: (connectionInit: ConnectionInit) => Promise<T>) => Promise<T>;
 
+/** Whether a detour has its own connections on this runtime. Elsewhere, its options change nothing. */
+export function canDetour(): boolean {
+  return globalDispatcher(2) !== undefined || "Deno" in globalThis || "Bun" in globalThis;
+}
+
 export function createDetour(): Detour {
   const { Deno } = globalThis as { Deno?: { createHttpClient?(options: object): DenoHttpClient } };
   let client: DenoHttpClient | undefined;

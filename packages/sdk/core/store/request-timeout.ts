@@ -3,7 +3,6 @@ import { millisecondsHint } from "../errors.ts";
 import { isWorkerd } from "../request-scope.ts";
 import { isWorkerClock, wasClockBehind } from "./process-stalls.ts";
 import type { TryFailure } from "./retry.ts";
-import { allowAsProbe } from "./stalled-connections.ts";
 import type { RunOptions } from "./store.ts";
 
 /**
@@ -22,7 +21,7 @@ const WORKER_TIMEOUT_HINT = " (in a Worker, this can include CPU time since the 
 export async function withTimeLimit<T extends object>(
   clock: Clock,
   timeoutMs: number,
-  { signal, background, isRetry }: RunOptions,
+  { signal, background }: RunOptions,
   runAttempt: (signal: () => AbortSignal) => Promise<T>,
 ): Promise<T | TryFailure> {
   signal?.throwIfAborted();
@@ -31,7 +30,6 @@ export async function withTimeLimit<T extends object>(
   const attemptPromise = runAttempt(() => {
     controller ??= new AbortController();
     if (isAttemptAborted) controller.abort();
-    if (background || isRetry) allowAsProbe(controller.signal);
     return controller.signal;
   });
   let result: T | undefined;

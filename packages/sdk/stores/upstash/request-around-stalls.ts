@@ -7,18 +7,18 @@ const RESPONSE_ERROR_NAME = /^(Upstash|SyntaxError)/;
 /**
  * Sends a request through the client, avoiding connections that have gone silent.
  *
- * @param host - Undefined for a custom requester, which manages its own connections.
+ * @param origin - Undefined for a custom requester, which manages its own connections.
  */
 export async function requestAroundStalls(
   requester: UpstashRequester,
-  host: string | undefined,
+  origin: string | undefined,
   request: UpstashRequest,
 ): Promise<unknown> {
   // Middleware can throw, or return a plain value.
   const send = async () => requester.request(request);
-  if (host === undefined) return send();
-  const { reply } = await sendAroundStalls(host, request.signal, async (connectionInit) => {
-    const reply = connectionInit ? withFetchInit(host, connectionInit, send) : send();
+  if (origin === undefined) return send();
+  const { reply } = await sendAroundStalls(origin, request.signal, async (connectionInit) => {
+    const reply = connectionInit ? withFetchInit(origin, connectionInit, send) : send();
     // The client throws for a response such as NOSCRIPT, and makes up a response after an abort.
     await reply.catch((error) => RESPONSE_ERROR_NAME.test(error?.name) || Promise.reject(error));
     request.signal.throwIfAborted();
@@ -28,14 +28,14 @@ export async function requestAroundStalls(
 }
 
 /**
- * Adds options to the `fetch` call that `send` makes to `host`. The client accepts neither a `fetch` nor these
+ * Adds options to the `fetch` call that `send` makes to `origin`. The client accepts neither a `fetch` nor these
  * options, and bypassing it would skip middleware that may rewrite keys. But it calls the global `fetch` before its
  * first `await`, so this replaces the global only until `send` returns, and no unrelated code runs in between.
  */
-function withFetchInit<T>(host: string, extraInit: RequestInit, send: () => T): T {
+function withFetchInit<T>(origin: string, extraInit: RequestInit, send: () => T): T {
   const original = globalThis.fetch;
   const replacement: typeof fetch = (input, init) =>
-    original(input, parseUrl(String(input))?.host === host ? { ...init, ...extraInit } : init);
+    original(input, parseUrl(String(input))?.origin === origin ? { ...init, ...extraInit } : init);
   // Unlike an assignment, this doesn't throw if the global is read-only.
   Reflect.set(globalThis, "fetch", replacement);
   try {
