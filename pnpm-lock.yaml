@@ -85,8 +85,8 @@ catalogs:
       specifier: 5.1.2
       version: 5.1.2
     zod:
-      specifier: 4.7.3
-      version: 4.7.3
+      specifier: 4.7.4
+      version: 4.7.4
 
 overrides:
   sharp: '-'
@@ -140,15 +140,15 @@ importers:
         specifier: 5.0.10
         version: 5.0.10
       zod:
-        specifier: 4.7.3
-        version: 4.7.3
+        specifier: 4.7.4
+        version: 4.7.4
     devDependencies:
       '@cloudflare/workers-types':
         specifier: 5.20270106.1
         version: 5.20270106.1
       wrangler:
-        specifier: 4.178.0
-        version: 4.178.0(vitest@5.1.2)
+        specifier: 4.180.0
+        version: 4.180.0(vitest@5.1.2)(workerd@1.20261225.1)
 
   examples/aws-lambda:
     dependencies:
@@ -192,8 +192,8 @@ importers:
         specifier: 5.20270106.1
         version: 5.20270106.1
       wrangler:
-        specifier: 4.178.0
-        version: 4.178.0(vitest@5.1.2)
+        specifier: 4.180.0
+        version: 4.180.0(vitest@5.1.2)(workerd@1.20261225.1)
 
   examples/deno-deploy:
     dependencies:
@@ -288,8 +288,8 @@ importers:
         specifier: 19.3.1
         version: 19.3.1(react@19.3.1)
       zod:
-        specifier: 4.7.3
-        version: 4.7.3
+        specifier: 4.7.4
+        version: 4.7.4
     devDependencies:
       '@types/node':
         specifier: 26.6.13
@@ -307,14 +307,14 @@ importers:
   examples/recipes:
     dependencies:
       ai:
-        specifier: 7.1.27
-        version: 7.1.27(zod@4.7.3)
+        specifier: 7.1.30
+        version: 7.1.30(zod@4.7.4)
       holdfast:
         specifier: workspace:*
         version: link:../..
       zod:
         specifier: 'catalog:'
-        version: 4.7.3
+        version: 4.7.4
     devDependencies:
       '@types/node':
         specifier: 26.6.13
@@ -472,7 +472,7 @@ importers:
         version: link:../sdk
       '@hono/zod-openapi':
         specifier: 1.8.1
-        version: 1.8.1(hono@5.0.10)(zod@4.7.3)
+        version: 1.8.1(hono@5.0.10)(zod@4.7.4)
       '@preact/signals':
         specifier: 2.12.0
         version: 2.12.0(preact@11.3.1)
@@ -499,7 +499,7 @@ importers:
         version: 10.0.0
       zod:
         specifier: 'catalog:'
-        version: 4.7.3
+        version: 4.7.4
     devDependencies:
       '@holdfast/dev':
         specifier: workspace:*
@@ -554,7 +554,7 @@ importers:
         version: 8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1)
       zod:
         specifier: 'catalog:'
-        version: 4.7.3
+        version: 4.7.4
     devDependencies:
       '@opentelemetry/api':
         specifier: 'catalog:'
@@ -656,8 +656,8 @@ importers:
         specifier: 'catalog:'
         version: 1.41.1
       ai:
-        specifier: 7.1.27
-        version: 7.1.27(zod@4.7.3)
+        specifier: 7.1.30
+        version: 7.1.30(zod@4.7.4)
       ajv:
         specifier: 8.21.0
         version: 8.21.0
@@ -707,8 +707,8 @@ importers:
         specifier: 0.6.4
         version: 0.6.4
       miniflare:
-        specifier: 5.20261225.1
-        version: 5.20261225.1
+        specifier: 5.20261225.2
+        version: 5.20261225.2
       playwright-core:
         specifier: 1.66.1
         version: 1.66.1
@@ -759,7 +759,7 @@ importers:
         version: 3.19.0
       zod:
         specifier: 'catalog:'
-        version: 4.7.3
+        version: 4.7.4
 
   test/releases/interop/libraries:
     dependencies:
@@ -982,20 +982,28 @@ packages:
     resolution: {integrity: sha512-mi6KB36DZCpCfCb9XP3NtDDNXe1N0jKtuFj9mTCZNy5H7vTabODyMgFmmOiGIGJKt+i8mJqEb/REtK+JTEzlpQ==}
     engines: {node: '>=11'}
 
-  '@ai-sdk/gateway@4.0.186':
-    resolution: {integrity: sha512-VPbnCspI8BAPJan8xUI9SAHixreqMZAvnIiO8PRM/Sv9lyRuVE2X+uLsC/kTq2Pz6vOnyK3avqdQqgt9oHS0pg==}
+  '@ai-sdk/core@7.1.30':
+    resolution: {integrity: sha512-z7qoasNlAlbkMkRwBFkd7M1GltTByBynGyc/eGw5yaZNHz9ZDmr/4QlTAlky6wMamyrxdbpOkdqyo+4ft4LiQg==}
+    engines: {node: '>=22'}
+
+  '@ai-sdk/gateway@4.0.189':
+    resolution: {integrity: sha512-81tPI7HmdXENeSEANcnlC9WvM18WsCmrhGvksHhBTl0+Y8vckpS62+jEvYgni/JTQ/M3kIP8HxtOgvZJIC9K9g==}
     engines: {node: '>=22'}
     peerDependencies:
       zod: ^3.25.76 || ^4.1.8
 
-  '@ai-sdk/provider-utils@5.0.100':
-    resolution: {integrity: sha512-chek0w1PUK40AeYoNEhP4eYMEDL95WAxv/SuOM9vcdIwGjz1NzBd2O4/SHw8Qo3fZpvpIzGmRXsA8R1G26YEPA==}
+  '@ai-sdk/provider-utils-core@5.0.102':
+    resolution: {integrity: sha512-8BmvOi/xb74dqoV27/dQ66RS43s5X1tnAR0LakMm99L+UyldjSm7H9MbTVxrBvExRY6Wgc0+8g8g3WD5AXpqbw==}
+    engines: {node: '>=22'}
+
+  '@ai-sdk/provider-utils@5.0.102':
+    resolution: {integrity: sha512-xIWAyw2VFae82u/6joKfEnGwSQqB3fASelp83r/xFu8OGT6tjz0d8JuRuoOxcmNFyrpqdw3pHCyiFrgkjWhEZQ==}
     engines: {node: '>=22'}
     peerDependencies:
       zod: ^3.25.76 || ^4.1.8
 
-  '@ai-sdk/provider@4.0.44':
-    resolution: {integrity: sha512-SdqCO8NTZDR5tp6VXb+2yVouwf/0dhlxEhdwBAtL3IIGfPk9OlCbZTsLtAygV6Ny7e9MV/R5aEo7v1vlJJBifw==}
+  '@ai-sdk/provider@4.0.45':
+    resolution: {integrity: sha512-MjEuxQg3omTIHVkiwyMAmpSpU4/Zuc3A0sRBHDct9qH/sD6HwyGMA3NNi4xkZcJqeVmeoztfuBsGpb0UtI537g==}
     engines: {node: '>=22'}
 
   '@algolia/abtesting@1.33.0':
@@ -1266,8 +1274,8 @@ packages:
   '@cloudflare/workers-types@5.20270106.1':
     resolution: {integrity: sha512-bBIIkSVFFeSx5Jqen7ICbjFd1QChyzyVcyxy+O8gSKecV32/rdYzGB8eUXRhPUUC+fr5nw0ftR1nOzfn7mDmwg==}
 
-  '@cloudflare/workers-utils@0.68.0':
-    resolution: {integrity: sha512-5iZ+NLOlfDqjyFAfh3KACISRmrwMC7+Vloq2XoTT5IGVHkU7RyAFEh471yrUJoBAfy7I1iQKBWJGvLxr7XZzPA==}
+  '@cloudflare/workers-utils@0.70.0':
+    resolution: {integrity: sha512-tJW30FAds697P9o9iPlGljZodfGMCam67G6Ysfmb0dcFp2JmbjAeoIMBnmxoljoo+qxFZ87yRgZ36luCzb4HLA==}
     engines: {node: '>=22.19.0'}
     peerDependencies:
       vitest: ^4.1.0 || ^5.0.0
@@ -3651,8 +3659,8 @@ packages:
     resolution: {integrity: sha512-5cvg6CtKwfgdmVqY1WIiXKc3Q1bkRqGLi+2W/6ao+6Y7gu/RCwRuAhGEzh5B4KlszSuTLgZYuqFqo5bImjNKng==}
     engines: {node: '>= 0.6'}
 
-  ai@7.1.27:
-    resolution: {integrity: sha512-AojRlFe44VO6y/awaTupTDVwtN/9/K0YrZCZgcXazReu54X0fCiWw6db3K/p/WOaCuGdno6jlsaTcxQuijvGYg==}
+  ai@7.1.30:
+    resolution: {integrity: sha512-obz5n3AzWkytlFzxf/YFknWaP0c3pIiC7hBsif0iHlxBQQXE5Ce6wrlJMlwUXDQOeGvbgCyEP75STYpuN7oHww==}
     engines: {node: '>=22'}
     peerDependencies:
       zod: ^3.25.76 || ^4.1.8
@@ -4711,17 +4719,8 @@ packages:
     resolution: {integrity: sha512-OqbOk5oEQeAZ8WXWydlu9HJjz9WVdEIvamMCcXmuqUYjTknH/sqsWvhQ3vgwKFRR1HpjvNBKQ37nbJgYzGqGcg==}
     engines: {node: '>=6'}
 
-  miniflare@5.20261225.0:
-    resolution: {integrity: sha512-JU12tRSPMkE5m34tgLIc4jqvkLkHDcvvCnKmMA7Pxts2566EqvrMZsj2iyQ9Q4joTDzWlQKB/U69g/1gvGqU8A==}
-    engines: {node: '>=22.19.0'}
-    peerDependencies:
-      kerberos: ^2.0.0
-    peerDependenciesMeta:
-      kerberos:
-        optional: true
-
-  miniflare@5.20261225.1:
-    resolution: {integrity: sha512-27bnO+YLmOcDUm75my7HQTajYdFk2BQ54l9ZTMJ6hBbKzqoplC0YKqp1R1Xe4L7cennj1+uvMsiFKDupEcscPg==}
+  miniflare@5.20261225.2:
+    resolution: {integrity: sha512-FbOJTYEBGCecbhtxHRLL0XZAVtY13N9wl1Hd9C09xhfgDE+hCNrcQUjFmdeK+w/MT2009mHIvKAg4qQ01WaQnQ==}
     engines: {node: '>=22.19.0'}
     peerDependencies:
       kerberos: ^2.0.0
@@ -5743,8 +5742,8 @@ packages:
     engines: {node: '>=16'}
     hasBin: true
 
-  wrangler@4.178.0:
-    resolution: {integrity: sha512-pVBhfZ+m22b/pT91fX8muXzOroLAUmQ3rT0kAmG3tMGy4ymDfe7HsFuVZQHNDXb5P1ACUZU1LK3XGYxPQDgo0Q==}
+  wrangler@4.180.0:
+    resolution: {integrity: sha512-Y+QnE+uB/TpOitClPX2mOQB3y3iBwvc9SnfHHaVey2XytcNf5KVqNfjuvzWly4J7REgyL9wRYICaw8dua0kC9Q==}
     engines: {node: '>=22.19.0'}
     hasBin: true
 
@@ -5758,18 +5757,6 @@ packages:
 
   wrappy@1.0.2:
     resolution: {integrity: sha512-l4Sp/DRseor9wL6EvV2+TuQn63dMkPjZ/sp9XkghTEbV9KlPS1xUsZ3u7/IQO4wxtcFB4bgpQPRcR3QCvezPcQ==}
-
-  ws@8.23.1:
-    resolution: {integrity: sha512-1rzWDSN0NOi3tpwgHsQExjWRoKUGtjCkJ2gZRaaRtzhYLboMytOI9pj9PU7yCgY37auqdd4OyLofZDbkeuZmPA==}
-    engines: {node: '>=10.0.0'}
-    peerDependencies:
-      bufferutil: ^4.0.1
-      utf-8-validate: '>=5.0.2'
-    peerDependenciesMeta:
-      bufferutil:
-        optional: true
-      utf-8-validate:
-        optional: true
 
   ws@8.23.4:
     resolution: {integrity: sha512-fCvBW950sCPQdxt9hnxMvBNfEuoVX+yoX47AfFV1lrNkH2UVa51ek9M44MbNYqJ8yL6akB3JNdzSYGjeDv3DMw==}
@@ -5837,6 +5824,9 @@ packages:
   zod@4.7.3:
     resolution: {integrity: sha512-N4x3/CJyZ+SUb0j05mCS8dRe/mL6/w+GfKgDUOInZ1SodEziD5XvzyuvjafW3T1zQsOFm0BFiXnY+DzH99U79g==}
 
+  zod@4.7.4:
+    resolution: {integrity: sha512-Zg2ELt04O4gl2YtJPEsC5je428+/edPpaegUxHdqZ39kj+NrVK3wQVhm10bcAXkr5fRwSLjLrExl6IiUnJnJyA==}
+
   zwitch@2.0.4:
     resolution: {integrity: sha512-bXE4cR/kVZhKZX/RjPEflHaKVhUVl85noU3v6b8apfQEc1x4A+zBxjZ4lN8LqGd6WZ3dl98pY4o717VFmoPp+A==}
 
@@ -5847,22 +5837,36 @@ snapshots:
       js-yaml: 5.6.1
       section-matter: 1.0.0
 
-  '@ai-sdk/gateway@4.0.186(zod@4.7.3)':
+  '@ai-sdk/core@7.1.30':
     dependencies:
-      '@ai-sdk/provider': 4.0.44
-      '@ai-sdk/provider-utils': 5.0.100(zod@4.7.3)
-      '@vercel/oidc': 6.0.4
-      zod: 4.7.3
+      '@ai-sdk/provider': 4.0.45
+      '@ai-sdk/provider-utils-core': 5.0.102
+      '@standard-schema/spec': 1.1.0
 
-  '@ai-sdk/provider-utils@5.0.100(zod@4.7.3)':
+  '@ai-sdk/gateway@4.0.189(zod@4.7.4)':
     dependencies:
-      '@ai-sdk/provider': 4.0.44
+      '@ai-sdk/provider': 4.0.45
+      '@ai-sdk/provider-utils': 5.0.102(zod@4.7.4)
+      '@vercel/oidc': 6.0.4
+      zod: 4.7.4
+
+  '@ai-sdk/provider-utils-core@5.0.102':
+    dependencies:
+      '@ai-sdk/provider': 4.0.45
       '@standard-schema/spec': 1.1.0
       '@workflow/serde': 4.1.0
       eventsource-parser: 3.1.2
-      zod: 4.7.3
 
-  '@ai-sdk/provider@4.0.44':
+  '@ai-sdk/provider-utils@5.0.102(zod@4.7.4)':
+    dependencies:
+      '@ai-sdk/provider': 4.0.45
+      '@ai-sdk/provider-utils-core': 5.0.102
+      '@standard-schema/spec': 1.1.0
+      '@workflow/serde': 4.1.0
+      eventsource-parser: 3.1.2
+      zod: 4.7.4
+
+  '@ai-sdk/provider@4.0.45':
     dependencies:
       json-schema: 0.4.0
 
@@ -5982,6 +5986,11 @@ snapshots:
       openapi3-ts: 4.6.2
       zod: 4.7.3
 
+  '@asteasolutions/zod-to-openapi@9.1.0(zod@4.7.4)':
+    dependencies:
+      openapi3-ts: 4.6.2
+      zod: 4.7.4
+
   '@babel/helper-string-parser@7.29.20': {}
 
   '@babel/helper-validator-identifier@7.29.20': {}
@@ -6088,7 +6097,7 @@ snapshots:
 
   '@cloudflare/workers-types@5.20270106.1': {}
 
-  '@cloudflare/workers-utils@0.68.0(vitest@5.1.2)':
+  '@cloudflare/workers-utils@0.70.0(vitest@5.1.2)':
     dependencies:
       '@cspotcode/source-map-support': 0.8.1
       chalk: 5.3.0
@@ -6428,10 +6437,23 @@ snapshots:
       openapi3-ts: 4.6.2
       zod: 4.7.3
 
+  '@hono/zod-openapi@1.8.1(hono@5.0.10)(zod@4.7.4)':
+    dependencies:
+      '@asteasolutions/zod-to-openapi': 9.1.0(zod@4.7.4)
+      '@hono/zod-validator': 0.9.4(hono@5.0.10)(zod@4.7.4)
+      hono: 5.0.10
+      openapi3-ts: 4.6.2
+      zod: 4.7.4
+
   '@hono/zod-validator@0.9.4(hono@5.0.10)(zod@4.7.3)':
     dependencies:
       hono: 5.0.10
       zod: 4.7.3
+
+  '@hono/zod-validator@0.9.4(hono@5.0.10)(zod@4.7.4)':
+    dependencies:
+      hono: 5.0.10
+      zod: 4.7.4
 
   '@iconify-json/simple-icons@1.2.106':
     dependencies:
@@ -7452,7 +7474,7 @@ snapshots:
 
   '@types/ws@8.5.10':
     dependencies:
-      '@types/node': 24.19.2
+      '@types/node': 26.6.13
 
   '@types/yargs-parser@21.0.3': {}
 
@@ -7555,7 +7577,7 @@ snapshots:
   '@vercel/cli-config@0.6.1':
     dependencies:
       xdg-app-paths: 5.1.0
-      zod: 4.7.3
+      zod: 4.7.4
 
   '@vercel/cli-exec@2.0.2':
     dependencies:
@@ -7741,12 +7763,13 @@ snapshots:
       mime-types: 3.0.2
       negotiator: 1.1.0
 
-  ai@7.1.27(zod@4.7.3):
+  ai@7.1.30(zod@4.7.4):
     dependencies:
-      '@ai-sdk/gateway': 4.0.186(zod@4.7.3)
-      '@ai-sdk/provider': 4.0.44
-      '@ai-sdk/provider-utils': 5.0.100(zod@4.7.3)
-      zod: 4.7.3
+      '@ai-sdk/core': 7.1.30
+      '@ai-sdk/gateway': 4.0.189(zod@4.7.4)
+      '@ai-sdk/provider': 4.0.45
+      '@ai-sdk/provider-utils': 5.0.102(zod@4.7.4)
+      zod: 4.7.4
 
   ajv-draft-04@1.0.0(ajv@8.20.0):
     optionalDependencies:
@@ -7943,7 +7966,7 @@ snapshots:
     dependencies:
       devtools-protocol: 0.0.1756183
       mitt: 3.0.1
-      zod: 4.7.3
+      zod: 4.7.4
 
   client-only@0.0.1: {}
 
@@ -8468,7 +8491,7 @@ snapshots:
       package-manager-detector: 1.9.0
       parse-standard-args: 0.7.0
       tinyexec: 1.3.1
-      zod: 4.7.3
+      zod: 4.7.4
 
   forwarded@0.2.0: {}
 
@@ -9049,28 +9072,14 @@ snapshots:
 
   mimic-fn@2.1.0: {}
 
-  miniflare@5.20261225.0:
+  miniflare@5.20261225.2:
     dependencies:
       '@cloudflare/workers-types': 5.20261225.1
       '@cspotcode/source-map-support': 0.8.1
       '@types/ws': 8.5.10
       undici: 8.13.1
       workerd: 1.20261225.1
-      ws: 8.23.1
-      youch: 4.1.0-beta.10
-      zod: 4.6.6
-    transitivePeerDependencies:
-      - bufferutil
-      - utf-8-validate
-
-  miniflare@5.20261225.1:
-    dependencies:
-      '@cloudflare/workers-types': 5.20261225.1
-      '@cspotcode/source-map-support': 0.8.1
-      '@types/ws': 8.5.10
-      undici: 8.13.1
-      workerd: 1.20261225.1
-      ws: 8.23.1
+      ws: 8.23.4
       youch: 4.1.0-beta.10
       zod: 4.6.6
     transitivePeerDependencies:
@@ -10188,21 +10197,20 @@ snapshots:
       '@cloudflare/workerd-linux-arm64': 1.20261225.1
       '@cloudflare/workerd-windows-64': 1.20261225.1
 
-  wrangler@4.178.0(vitest@5.1.2):
+  wrangler@4.180.0(vitest@5.1.2)(workerd@1.20261225.1):
     dependencies:
       '@cloudflare/kv-asset-handler': 0.5.1
       '@cloudflare/unenv-preset': 2.16.2(unenv@2.0.0-rc.24)(workerd@1.20261225.1)
       '@cloudflare/workers-types': 5.20261225.1
-      '@cloudflare/workers-utils': 0.68.0(vitest@5.1.2)
+      '@cloudflare/workers-utils': 0.70.0(vitest@5.1.2)
       '@cspotcode/source-map-support': 0.8.1
       '@types/yargs': 17.0.24
       devtools-protocol: 0.0.1182435
       esbuild: 0.28.2
-      miniflare: 5.20261225.0
+      miniflare: 5.20261225.2
       path-to-regexp: 6.3.0
       undici: 8.13.1
       unenv: 2.0.0-rc.24
-      workerd: 1.20261225.1
     optionalDependencies:
       fsevents: 2.3.3
     transitivePeerDependencies:
@@ -10210,6 +10218,7 @@ snapshots:
       - kerberos
       - utf-8-validate
       - vitest
+      - workerd
 
   wrap-ansi@7.0.0:
     dependencies:
@@ -10224,8 +10233,6 @@ snapshots:
       strip-ansi: 7.2.0
 
   wrappy@1.0.2: {}
-
-  ws@8.23.1: {}
 
   ws@8.23.4: {}
 
@@ -10289,5 +10296,7 @@ snapshots:
   zod@4.6.6: {}
 
   zod@4.7.3: {}
+
+  zod@4.7.4: {}
 
   zwitch@2.0.4: {}
