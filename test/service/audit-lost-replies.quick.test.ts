@@ -2,6 +2,7 @@ import { describe, expect, it } from "vitest";
 import { createCron } from "../../packages/sdk/cron/index.ts";
 import { createOnce } from "../../packages/sdk/once/index.ts";
 import type { AuditEntry } from "../../packages/service/protocol/index.ts";
+import { DATABASE_TIMEOUT_MS } from "../../packages/service/server/instance/database-replies.ts";
 import { OPERATOR_KEY } from "../../packages/service/server/test-service.ts";
 import { sleep } from "../support/virtual-time/sleep.ts";
 import {
@@ -239,6 +240,32 @@ describe("when an action's first reply is lost", () => {
   });
 });
 
+it("the audit log names no key that never existed, if a key creation is retried", async () => {
+  const scene = await setUp("one database");
+  scene.service.link = async ({ body, deliver }) => {
+    const response = await deliver();
+    return body.includes("first_seed") ? badGateway() : response;
+  };
+  for (let i = 0; i < 2; i++) expect((await scene.call("POST", "keys", NEW_KEY)).status).toBe(503);
+  scene.service.link = healthyLink;
+  const { id } = await (await scene.call("POST", "keys", NEW_KEY)).json();
+  const targets = (await scene.entries("key-created")).map(({ target }) => target);
+  expect(targets).toEqual([undefined, undefined, id]);
+});
+
+it("an action that changed nothing isn't audited, although another request was resent meanwhile", async () => {
+  const scene = await setUp("one database");
+  let readCount = 0;
+  scene.service.link = async ({ body, deliver }) => {
+    if (/xrevrange/i.test(body) && ++readCount % 2 === 1) return dropRequest();
+    if (body.includes("missing") && !isAuditWrite(body)) await scene.call("GET", "audit?kind=actions");
+    return deliver();
+  };
+  expect(await (await scene.call("DELETE", "jobs/missing")).json()).toEqual({ removed: false });
+  expect(readCount).toBeGreaterThan(1);
+  expect(await scene.entries("job-removed")).toEqual([]);
+});
+
 describe("an audit entry", () => {
   async function forceReleaseWith(onAuditWrite: Instance["link"]): Promise<Scene> {
     const scene = await setUp("one database");
@@ -248,10 +275,26 @@ describe("an audit entry", () => {
     return scene;
   }
 
-  it("is written if the database is briefly down after the action", async () => {
-    let writeCount = 0;
-    const scene = await forceReleaseWith(({ deliver }) => (++writeCount < 3 ? badGateway() : deliver()));
-    expect(await scene.entries("lock-broken")).toHaveLength(1);
+  it.each([2000, 19_000])(
+    "is written if the database is down for %i ms after the action",
+    async (outageMs) => {
+      let endsAt: number | undefined;
+      const scene = await forceReleaseWith(({ deliver }) => {
+        endsAt ??= Date.now() + outageMs;
+        return Date.now() < endsAt ? badGateway() : deliver();
+      });
+      expect(await scene.entries("lock-broken")).toHaveLength(1);
+    },
+  );
+
+  it("stops being retried within the 30 seconds that a Worker allows, if the database hangs", async () => {
+    const sentAt: number[] = [];
+    await forceReleaseWith(() => {
+      sentAt.push(Date.now());
+      return new Promise(() => {});
+    });
+    await sleep(120_000);
+    expect(Math.max(...sentAt) + DATABASE_TIMEOUT_MS - Math.min(...sentAt)).toBeLessThan(30_000);
   });
 
   it("isn't listed again by a later `since` if a copy of its write arrives late", async () => {

@@ -10,60 +10,47 @@ import { toActor, writeAuditEntry } from "./audit-log.ts";
 // Decides which privileged actions get an audit entry: those that took effect, and those that may have. The second kind
 // can't be left to the caller's retry, which may never come or may find nothing left to do.
 
-interface ActionEntry extends Pick<AuditEntry, "action" | "target" | "reason"> {
-  /** Whose log gets the entry. Default: the caller's tenant. */
+/** `tenant` says whose log gets the entry. Default: the caller's tenant. */
+type ActionEntry = Pick<AuditEntry, "action" | "target" | "reason"> & {
   readonly tenant?: string | undefined;
-}
+};
 
-interface PrivilegedAction<Result> {
-  /** Must pass `options` to the store, which reports its retries through them. */
-  run(options: Pick<RunOptions, "onRetry">): Promise<Result>;
+interface Outcomes<Result> {
   /** Default: every result means that it did. */
   tookEffect?(result: Result): boolean;
-  /**
-   * Whether a resent command could get this result because its first copy took effect. Omit it if the store gives both
-   * copies the same reply.
-   */
+  /** Whether a resent command could get this result because its first copy took effect. */
   mayHideEffect?(result: Result): boolean;
+  /** Set it if `run` can resend its command without calling `onRetry`. */
+  readonly mayBeResent?: boolean;
 }
 
 const UNCONFIRMED_REASON = "Unconfirmed, because the database didn't acknowledge it.";
 
-/** Runs a privileged action and records it. The entry never delays the result or changes it. */
+/** Runs a privileged action and records it. `run` must pass `options` to the store, which reports retries through them. */
 export function runAudited<Result>(
   c: ServiceContext,
   entry: ActionEntry,
-  { run, tookEffect = () => true, mayHideEffect }: PrivilegedAction<Result>,
+  run: (options: Pick<RunOptions, "onRetry">) => Promise<Result>,
+  { tookEffect = () => true, mayHideEffect, mayBeResent = false }: Outcomes<Result> = {},
 ): Promise<Result> {
-  const { redis } = c.var.service;
-  const resendsBefore = redis.resends.count;
-  let wasRetried = false;
-  // The Redis client doesn't say which request it resent, so any resend during the action counts.
-  const mayHaveRunTwice = () => wasRetried || redis.resends.count > resendsBefore;
-  const recordUnconfirmed = () =>
-    recordAction(c, { ...entry, reason: `${UNCONFIRMED_REASON} ${entry.reason ?? ""}`.trim() });
-
-  const pendingResult = run({ onRetry: () => (wasRetried = true) }).then(
+  const unconfirmedEntry = { ...entry, reason: `${UNCONFIRMED_REASON} ${entry.reason ?? ""}`.trim() };
+  const pendingResult = run({ onRetry: () => (mayBeResent = true) }).then(
     (result) => {
       if (tookEffect(result)) recordAction(c, entry);
-      else if (mayHaveRunTwice() && mayHideEffect?.(result)) recordUnconfirmed();
+      else if (mayBeResent && mayHideEffect?.(result)) recordAction(c, unconfirmedEntry);
       return result;
     },
     (error: unknown) => {
+      const isUnknown =
+        error instanceof UnacknowledgedError || ["unavailable", "internal"].includes(toProblem(error).code);
       // A rejection only rules out the copy that it answers.
-      if (mayHaveRunTwice() || !isRejection(error)) recordUnconfirmed();
+      if (isUnknown || mayBeResent) recordAction(c, unconfirmedEntry);
       throw error;
     },
   );
   // A Worker would otherwise stop before the entry if the client disconnects, or if another action in the request fails.
   inBackground(c)(pendingResult);
   return pendingResult;
-}
-
-/** Whether the error shows that the command changed nothing. */
-function isRejection(error: unknown): boolean {
-  if (error instanceof UnacknowledgedError) return false;
-  return !["unavailable", "internal"].includes(toProblem(error).code);
 }
 
 /** Never delays the response or throws, because the action has already happened. */
