@@ -1,12 +1,13 @@
-import { invalid } from "../../core/errors.ts";
-import { MINUTE_MS, TASK_LIMITS } from "../../runs/limits-and-validation.ts";
-import { deriveScheduledTime, matchScheduledTime } from "../schedule/derive-scheduled-time.ts";
-import { type JobTask, type Occurrence, occurrenceAt } from "../schedule/occurrence.ts";
-import type { Schedule } from "../schedule/parse-schedule.ts";
-import { localDate, periodOf } from "../schedule/periods.ts";
-import type { JobPeriods, PastRun } from "../status/period-runs.ts";
-import type { DeliveryOrigin } from "./delivery-origin.ts";
-import { hasTimeZone, type IdentifiedDelivery, identifyByArrival } from "./identify-occurrence.ts";
+import { invalid } from "../../../core/errors.ts";
+import { MINUTE_MS, TASK_LIMITS } from "../../../runs/limits-and-validation.ts";
+import { deriveScheduledTime, matchScheduledTime } from "../../schedule/derive-scheduled-time.ts";
+import { type JobTask, type Occurrence, occurrenceAt } from "../../schedule/occurrence.ts";
+import type { Schedule } from "../../schedule/parse-schedule.ts";
+import { localDate, periodOf } from "../../schedule/periods.ts";
+import type { JobPeriods, PastRun } from "../../status/period-runs.ts";
+import type { DeliveryOrigin } from "../delivery-origin.ts";
+import { hasTimeZone, type IdentifiedDelivery, identifyByArrival } from "../identify-occurrence.ts";
+import type { CronRunOptions } from "../run-options.ts";
 import {
   earlierScheduleError,
   forcedOtherPeriodError,
@@ -15,10 +16,28 @@ import {
   severalRunsError,
   unclearRunError,
 } from "./period-refusals.ts";
-import type { CronRunOptions } from "./run-options.ts";
 
 // Decides which occurrence a delivery of a job with `oncePer` belongs to. An occurrence is still named by its time, so
 // code without the option, as in a rolling deployment, gets the same record and idempotency keys for that time.
+//
+// A delivery's period is that of its occurrence's recorded run, or else that of its due time. "Named" means that the
+// caller passed the occurrence, and `period-runs.ts` decides whether a period's runs are unclear. The first row that
+// matches applies:
+//
+//   The period has       The delivery                                                Result
+//   anything             has a date as its occurrence, which isn't recorded          invalid-argument
+//   anything             forces a named, unrecorded `other-time` in a later period   invalid-argument
+//   runs                 forces one of them                                          joins that run
+//   unclear runs         is for one of them                                          joins that run
+//   a clear success      any                                                         joins the success
+//   clear runs           names one of them                                           joins that run
+//   several clear runs   any                                                         refused
+//   one clear run        any                                                         joins it
+//   unclear or no runs   forces the named due time                                   starts the due time
+//   unclear runs         any                                                         refused
+//   no runs              is an unforced recovery, and the job has no past runs       refused
+//   no runs              is for a period that an earlier schedule may have run       refused
+//   no runs              any                                                         starts the due time
 
 export interface DueTime {
   readonly dueAt: number;
