@@ -1,4 +1,5 @@
-import type { HistoryBody, LockPageBody } from "../../../protocol/index.ts";
+import { useEffect } from "preact/hooks";
+import type { HistoryBody, LockRow } from "../../../protocol/index.ts";
 import { now } from "../api/server-clock.ts";
 import { useQuery } from "../state/poller.ts";
 import type { Session } from "../state/session.ts";
@@ -11,18 +12,27 @@ import { SafeText } from "./untrusted-text.tsx";
 
 const POLL_OPTIONS = { pollIntervalMs: 30_000, minIntervalMs: 2000 };
 const MAX_EVENTS = 500;
-const MAX_LOCKS = 100;
 
-export function HolderHistory({ session, holder }: { session: Session; holder: string }) {
+interface HolderHistoryProps {
+  readonly session: Session;
+  readonly holder: string;
+  /** The rows of the list above. Filters and paging narrow it, so a lock that isn't there may still be held. */
+  readonly listedLocks: readonly LockRow[] | undefined;
+}
+
+export function HolderHistory({ session, holder, listedLocks }: HolderHistoryProps) {
   const historyQuery = useQuery<HistoryBody>(
     session,
     "/v1/history",
     { holder, limit: MAX_EVENTS },
     POLL_OPTIONS,
   );
-  // The list above won't do, because other filters and paging narrow it.
-  const heldQuery = useQuery<LockPageBody>(session, "/v1/locks", { holder, limit: MAX_LOCKS }, POLL_OPTIONS);
-  const heldNames = new Set(heldQuery.data.value?.locks.map(({ name }) => name));
+  // Reload when the list's leases change, because the history says how they ended.
+  const listedLeases = JSON.stringify(listedLocks?.map((lock) => [lock.name, lock.holders, lock.lastFence]));
+  useEffect(() => {
+    if (listedLocks !== undefined) historyQuery.poke();
+  }, [listedLeases]);
+  const heldNames = new Set(listedLocks?.map(({ name }) => name));
   const eventsByLockName = Map.groupBy(historyQuery.data.value?.events ?? [], ({ name }) => name);
   const holdSpans = [...eventsByLockName].flatMap(([name, events]) =>
     buildSpans(events, null).flatMap((span) => (span.heldFrom === undefined ? [] : [{ name, span }])),
@@ -43,12 +53,17 @@ export function HolderHistory({ session, holder }: { session: Session; holder: s
           ))}
         </Table>
       )}
+      <p class="muted small">
+        Refreshes every 30 s and when the list above changes. An outcome is unknown if the history doesn't
+        have it and the lock isn't listed above.
+      </p>
     </section>
   );
 }
 
 function LockHoldRow({ name, span, isHeld }: { name: string; span: AttemptSpan; isHeld: boolean }) {
   const { heldFrom = 0, endedAt, ending } = span;
+  const heldUntil = endedAt ?? (isHeld ? now.value : undefined);
   return (
     <tr>
       <td>
@@ -59,10 +74,10 @@ function LockHoldRow({ name, span, isHeld }: { name: string; span: AttemptSpan; 
           <SafeText value={name} />
         </a>
       </td>
-      <td class="number">{formatDuration((endedAt ?? now.value) - heldFrom)}</td>
+      <td class="number">{heldUntil === undefined ? "–" : formatDuration(heldUntil - heldFrom)}</td>
       <td>
         <span class="event" data-tone={ending === undefined || ending === "released" ? undefined : "bad"}>
-          {ending ?? (isHeld ? "still held" : "not recorded")}
+          {ending ?? (isHeld ? "still held" : "unknown")}
         </span>
       </td>
     </tr>

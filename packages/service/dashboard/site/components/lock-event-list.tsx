@@ -12,10 +12,12 @@ const FAILURE_EVENT_TYPES = new Set(["lost", "broken", "expired"]);
 
 interface EventListProps {
   readonly events: readonly LockEventBody[];
+  /** False while the history is loading or unavailable. */
+  readonly hasHistory: boolean;
   readonly error: ApiError | null;
 }
 
-export function EventList({ events, error }: EventListProps) {
+export function EventList({ events, hasHistory, error }: EventListProps) {
   const { shown, showMoreButton } = useCollapsedRows(
     groupEventRows(withHolderNames(events)),
     INITIAL_ROWS,
@@ -26,9 +28,11 @@ export function EventList({ events, error }: EventListProps) {
       <h2 id="events">Events</h2>
       <ErrorNotice error={error} />
       {events.length === 0 ? (
-        <EmptyState title="This lock has no history.">
-          History only covers requests made through this service and is kept for a limited time.
-        </EmptyState>
+        hasHistory && (
+          <EmptyState title="This lock has no history.">
+            History only covers requests made through this service and is kept for a limited time.
+          </EmptyState>
+        )
       ) : (
         <Table
           class="events"

@@ -36,9 +36,11 @@ const OUTCOME_ICONS = {
 interface TimelineProps {
   readonly events: readonly LockEventBody[];
   readonly inspection: InspectionBody;
+  /** False while the history is loading or unavailable. */
+  readonly hasHistory: boolean;
 }
 
-export function Timeline({ events, inspection }: TimelineProps) {
+export function Timeline({ events, inspection, hasHistory }: TimelineProps) {
   const spans = buildSpans(events, inspection);
   const holdSpans = spans.filter(({ heldFrom }) => heldFrom !== undefined);
   const firstVisibleSpan = holdSpans.at(-DEFAULT_VISIBLE_HOLDS) ?? holdSpans[0] ?? spans[0];
@@ -53,7 +55,7 @@ export function Timeline({ events, inspection }: TimelineProps) {
   return (
     <section class="card" aria-labelledby="timeline">
       <div class="card-head">
-        <h2 id="timeline">Timeline</h2>
+        <h2 id="timeline">Timeline {!hasHistory && <span class="muted small">history not loaded</span>}</h2>
         <ToggleGroup
           label="Time range"
           options={TIME_RANGES}
@@ -61,7 +63,7 @@ export function Timeline({ events, inspection }: TimelineProps) {
           onChoose={(selectedMinutes) => setViewParams({ minutes: String(selectedMinutes) })}
         />
       </div>
-      <SpanChart spans={spans} windowMs={shownMinutes * MINUTE_MS} />
+      <SpanChart spans={spans} windowMs={shownMinutes * MINUTE_MS} hasHistory={hasHistory} />
       <Legend
         of={[
           ["waiting", ["bar", "waiting"]],
@@ -76,8 +78,14 @@ export function Timeline({ events, inspection }: TimelineProps) {
   );
 }
 
+interface SpanChartProps {
+  readonly spans: readonly AttemptSpan[];
+  readonly windowMs: number;
+  readonly hasHistory: boolean;
+}
+
 /** A chart of waits and holds and how they ended. The event list has the same data as text. */
-function SpanChart({ spans, windowMs }: { spans: readonly AttemptSpan[]; windowMs: number }) {
+function SpanChart({ spans, windowMs, hasHistory }: SpanChartProps) {
   const windowEnd = now.value;
   const windowStart = windowEnd - windowMs;
   const visibleSpans = spans.filter(({ endedAt = windowEnd }) => endedAt >= windowStart);
@@ -90,7 +98,11 @@ function SpanChart({ spans, windowMs }: { spans: readonly AttemptSpan[]; windowM
   const hiddenLaneCount = holdLanes.length + waitLanes.length - shownLanes.length;
   return (
     <>
-      <Chart label={summarizeSpans(visibleSpans)} from={windowStart} to={windowEnd}>
+      <Chart
+        label={hasHistory ? summarizeSpans(visibleSpans) : "Timeline: history not loaded."}
+        from={windowStart}
+        to={windowEnd}
+      >
         {shownLanes.map((lane, index) => (
           <div class="lane" key={index}>
             {lane.map((span) => (

@@ -56,6 +56,23 @@ test("the per-minute calendar has one row per half hour, and includes a run sche
   expect(rowLabels[7]).toBe(new Date(now - 5 * MINUTE).toTimeString().slice(0, 5));
 });
 
+test("a retry shares the failed attempt's slot if the occurrence has no scheduled time", () => {
+  const at = (day: number) => new Date(2026, 10, day).getTime();
+  const attempt = (day: number, state: Run["state"]) =>
+    ({ occurrence: "import-7", scheduledAt: null, startedAt: at(day), state }) as Run;
+  const runs = [
+    attempt(20, "failed"),
+    attempt(18, "succeeded"),
+    attempt(17, "abandoned"),
+    attempt(16, "failed"),
+  ];
+  expect(buildCalendar(runs, "days", NOW).slots).toMatchObject([
+    { from: at(16), state: "succeeded", runs: runs.slice(1) },
+    // The earlier success must not hide this one.
+    { from: at(20), state: "failed" },
+  ]);
+});
+
 test.each([
   [MINUTE, "minutes"],
   [60 * MINUTE, "hours"],

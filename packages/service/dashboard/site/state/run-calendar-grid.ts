@@ -1,4 +1,4 @@
-import { findWorstState, type Run, type RunState, runDueTime } from "./job-run-status.ts";
+import { findDueTimes, findWorstState, type Run, type RunState } from "./job-run-status.ts";
 
 /** Groups runs by minute, hour or day, in the browser's time zone. */
 
@@ -77,13 +77,16 @@ const GRID_LAYOUTS: Readonly<Record<CalendarUnit, GridLayout>> = {
 
 export function buildCalendar(runs: readonly Run[], unit: CalendarUnit, now: number): Calendar {
   const { rows, columns, from, rowLabel, columnLabel } = GRID_LAYOUTS[unit];
+  const dueTimes = findDueTimes(runs);
   // An occurrence can run slightly before its scheduled time.
-  const endTime = Math.max(now, ...runs.map(runDueTime));
+  const endTime = Math.max(now, ...dueTimes.values());
   const slots = Array.from({ length: rows * columns }, (_, index) => {
     const [row, column] = [Math.floor(index / columns), index % columns];
     return { row, column, from: from(endTime, row, column) };
   }).sort((a, b) => a.from - b.from);
-  const runsBySlot = Map.groupBy(runs, (run) => slots.findLast((slot) => slot.from <= runDueTime(run)));
+  const runsBySlot = Map.groupBy(runs, (run) =>
+    slots.findLast((slot) => slot.from <= (dueTimes.get(run) as number)),
+  );
   return {
     columns,
     columnLabels: Array.from({ length: columns }, (_, column) =>

@@ -93,9 +93,9 @@ export function ApiKeysView({ session }: { session: Session }) {
         <RevokeDialog
           session={session}
           apiKey={dialogState.value.key}
-          onClose={closeDialog}
-          onRevoked={() => {
+          onClose={() => {
             closeDialog();
+            // Also after Cancel, because a try that reported an error may have revoked the key.
             keysQuery.poke();
           }}
         />

@@ -58,7 +58,7 @@ export function JobView({ session, name }: { session: Session; name: string }) {
                 <RunHistory runs={data.runs} session={session} />
               </>
             )}
-            <p class="muted small">Refreshes every 10 s while this tab is active.</p>
+            <p class="muted small">Runs refresh every 10 s while this tab is active.</p>
           </>
         )}
       </QueryResult>

@@ -62,6 +62,7 @@ export function LockView({ session, name }: { session: Session; name: string }) 
     (event) => [event.id, event] as const,
   );
   const events = orderEvents([...new Map(idEventPairs).values()]).slice(-MAX_EVENTS);
+  const hasHistory = historyQuery.data.value !== null && historyQuery.error.value === null;
   const forceReleaseSelection = useSignal<{ readonly holder?: Holder } | null>(null);
   const forceReleaseResult = useSignal<ForceReleaseResult>({ message: "" });
   const lock = inspectionQuery.data.value;
@@ -114,7 +115,7 @@ export function LockView({ session, name }: { session: Session; name: string }) 
                   />
                 )}
               </section>
-              <Timeline events={events} inspection={lock} />
+              <Timeline events={events} inspection={lock} hasHistory={hasHistory} />
             </div>
             {lock.waiting > 0 && (
               <section class="card" aria-labelledby="queue">
@@ -123,7 +124,7 @@ export function LockView({ session, name }: { session: Session; name: string }) 
               </section>
             )}
             {lock.nodes !== undefined && <NodeVotes nodes={lock.nodes} />}
-            <EventList events={events} error={historyQuery.error.value} />
+            <EventList events={events} hasHistory={hasHistory} error={historyQuery.error.value} />
             <p class="muted small">
               Refreshes every 5 s and after each event on this lock while this tab is active.
             </p>

@@ -47,6 +47,7 @@ export function LocksView({ session }: { session: Session }) {
   );
 
   const lockPage = locksQuery.data.value;
+  const isListUnavailable = locksQuery.error.value?.isRejection === false;
   return (
     <>
       <PageTitle>Locks</PageTitle>
@@ -91,10 +92,10 @@ export function LocksView({ session }: { session: Session }) {
           )
         }
       </QueryResult>
+      {isListUnavailable && <LinkToTypedName name={prefix || contains} />}
       {lockPage?.locks.length === 0 && (
         <OnceKeyList session={session} keys={candidateOnceKeys(prefix || contains)} />
       )}
-      {holder !== "" && <HolderHistory session={session} holder={holder} />}
       {lockPage !== null && (
         <footer class="table-foot">
           <p class="muted" aria-live="polite">
@@ -103,12 +104,26 @@ export function LocksView({ session }: { session: Session }) {
           </p>
           <Pager pages={pagination} cursor={lockPage.cursor} />
           <p class="muted small">
-            Refreshes every 10 s while this tab is active. Events on these locks trigger a refresh sooner, at
-            most every 2 s.
+            This list refreshes every 10 s while this tab is active. Events on these locks trigger a refresh
+            sooner, at most every 2 s.
           </p>
         </footer>
       )}
+      {holder !== "" && <HolderHistory session={session} holder={holder} listedLocks={lockPage?.locks} />}
     </>
+  );
+}
+
+/** The list needs the main database, but a quorum's lock can be inspected and released without it. */
+function LinkToTypedName({ name }: { name: string }) {
+  if (name === "") return <p class="muted">To open a lock without the list, type its full name above.</p>;
+  return (
+    <p>
+      <a {...linkTo("locks", name)}>
+        View <SafeText value={name} title={false} />
+      </a>{" "}
+      <span class="muted">if that's the lock's full name. Its page may work without the list.</span>
+    </p>
   );
 }
 

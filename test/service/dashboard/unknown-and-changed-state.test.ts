@@ -1,0 +1,157 @@
+import { expect } from "vitest";
+import { quickTest as test, WAIT_OPTIONS } from "./browser-and-worker-fixture.ts";
+
+// Screens must not claim what they couldn't check, or keep a claim that has stopped being true.
+
+/** The service retries a stopped database before it responds. */
+const OUTAGE_WAIT_OPTIONS = { timeout: 30_000 };
+
+test("a quorum's lock can be opened by name and released while the main database is down", async ({
+  scene,
+  visit,
+  page,
+}) => {
+  await using quorum = await scene.startQuorumService({ isFirstNodeMain: true });
+  const { status } = await quorum.call("POST", "/v1/locks/q3/acquire", { ttlMs: 60_000, waitMs: 0 });
+  expect(status).toBe(200);
+  await visit.signIn({ at: quorum.url });
+  await page.locator("table.locks").getByText("q3").waitFor();
+  await quorum.nodes[0].close();
+
+  const link = page.getByRole("link", { name: "View q3" });
+  await page.getByLabel("Name contains").fill("q3");
+  await link.waitFor(OUTAGE_WAIT_OPTIONS);
+  await page.getByLabel("Name contains").clear();
+  await page.getByText("type its full name").waitFor(OUTAGE_WAIT_OPTIONS);
+  await page.getByLabel("Name starts with").fill("q3");
+  await link.click(OUTAGE_WAIT_OPTIONS);
+
+  const events = page.getByRole("region", { name: "Events" });
+  await events.getByRole("alert").waitFor(OUTAGE_WAIT_OPTIONS);
+  expect(await events.textContent()).not.toContain("no history");
+  expect(await page.getByRole("img", { name: /^Timeline/ }).getAttribute("aria-label")).not.toContain(
+    "0 lost",
+  );
+  await page.getByRole("button", { name: "Force release…" }).click();
+  await page.getByRole("dialog").getByRole("button", { name: "Force release" }).click();
+  await page.getByText("Lock released.").waitFor(OUTAGE_WAIT_OPTIONS);
+});
+
+test("a lock's page says that it has no history only once the history has loaded", async ({
+  visit,
+  page,
+}) => {
+  const mayRespond = Promise.withResolvers<void>();
+  await page.route("**/v1/history?*", (route) => mayRespond.promise.then(() => route.continue()));
+  await visit.signIn({ at: "/#/locks/never-used" });
+  const events = page.getByRole("region", { name: "Events" });
+  expect(await events.textContent()).not.toContain("no history");
+  mayRespond.resolve();
+  await events.getByText("This lock has no history.").waitFor();
+});
+
+test("a monthly job shows one succeeded occurrence if it failed before and after its schedule moved", async ({
+  scene,
+  visit,
+  page,
+}) => {
+  // The latest month whose 5th has passed.
+  const month = new Date(Date.now() - 4 * 86_400_000).toISOString().slice(0, 7);
+  const cron = scene.cron("worker-1");
+  for (const day of [1, 5]) {
+    const occurrence = new Date(`${month}-0${day}T00:00:00Z`);
+    const schedule = `0 0 ${day} * *`;
+    await expect(
+      cron.run({ job: "invoices", oncePer: "month", schedule, timeZone: "UTC", occurrence }, () => {
+        throw new Error("no space left");
+      }),
+    ).rejects.toThrow("no space left");
+  }
+  await visit.signIn({ at: "/#/jobs/invoices" });
+  await page.getByRole("button", { name: "Run again" }).click();
+  const shownCall = await page.getByRole("dialog").locator("pre").textContent();
+  await page.getByRole("button", { name: "Allow rerun" }).click();
+  await page.getByText("will run again on its next delivery").waitFor();
+  await new Function("cron", "work", "env", `return (async () => { ${shownCall} })()`)(cron, () => {});
+
+  await page.reload();
+  await page.getByRole("row", { name: /succeeded/ }).waitFor();
+  await page.getByRole("button", { name: "Days", exact: true }).click();
+  const tones = await page.locator(".slot").evaluateAll((slots) => slots.map((slot) => slot.dataset.tone));
+  expect(tones).toEqual(["accent"]);
+  const occurrences = await page.locator("th.occurrence").allTextContents();
+  expect(occurrences).toEqual(Array(3).fill(occurrences.at(-1)));
+});
+
+test("a holder's history agrees with the list as soon as one of its locks is released", async ({
+  scene,
+  visit,
+  page,
+}) => {
+  const metadata = { host: "build-3" };
+  const { owner } = await scene.acquire("agree:released", { metadata });
+  await scene.acquire("agree:kept", { metadata });
+  const recordedEvents = async () => (await scene.call("GET", "/v1/history?holder=build-3")).json.events;
+  await expect.poll(recordedEvents, WAIT_OPTIONS).toHaveLength(2);
+  await visit.signIn({ at: "/#/?holder=build-3" });
+  const history = page.getByRole("region", { name: "Locks that build-3 has held" });
+  await expect.poll(() => history.getByText("still held").count(), WAIT_OPTIONS).toBe(2);
+  await page.getByText("Live", { exact: true }).waitFor();
+
+  await scene.call("POST", "/v1/locks/agree:released/release", { owner });
+  await page
+    .locator("table.locks")
+    .getByText("agree:released")
+    .waitFor({ state: "detached", timeout: 15_000 });
+  expect(await history.getByText("still held").count()).toBe(1);
+  await history.getByText("released", { exact: true }).waitFor();
+});
+
+test("a holder's history makes no claim about leases beyond the list's page", async ({
+  scene,
+  visit,
+  page,
+}) => {
+  const fields = { label: "bulk-import", prefixes: [""], scopes: ["locks:acquire"] };
+  const { key } = (await scene.call("POST", "/v1/keys", fields)).json;
+  for (let batch = 0; batch < 5; batch++) {
+    const names = Array.from({ length: 61 }, (_, i) => `bulk:${batch}:${i}`);
+    await scene.call("POST", "/v1/leases/acquire", { names, ttlMs: 600_000, waitMs: 0 }, key);
+  }
+  const recordedEvents = async () =>
+    (await scene.call("GET", "/v1/history?holder=bulk-import&limit=500")).json.events.length;
+  await expect.poll(recordedEvents, WAIT_OPTIONS).toBe(305);
+  await visit.signIn({ at: "/#/?holder=bulk-import" });
+  await page.getByText("Page 1: 50 locks of 305").waitFor();
+  const rows = page.getByRole("region", { name: "Locks that bulk-import has held" }).locator("tbody tr");
+  await expect.poll(() => rows.count(), WAIT_OPTIONS).toBe(305);
+  expect(await rows.filter({ hasText: "not recorded" }).count()).toBe(0);
+  expect(await rows.filter({ hasText: "still held" }).count()).toBe(50);
+  // A growing duration would say that the lease is held.
+  expect(await rows.filter({ hasText: /–unknown$/ }).count()).toBe(255);
+});
+
+test.for(["Revoke", "Cancel"])(
+  "%s closes the dialog and removes the key if the database's replies to its revocation were lost",
+  async (button, { scene, visit, page }) => {
+    const label = `unconfirmed-${button}`;
+    await scene.call("POST", "/v1/keys", { label, prefixes: [""], scopes: ["locks:read"] });
+    await visit.signIn({ at: `/#/keys?contains=${label}` });
+    await page.getByRole("button", { name: "Revoke" }).click();
+    const dialog = page.getByRole("dialog");
+    try {
+      scene.faults.inject({
+        action: "drop-reply",
+        times: Number.POSITIVE_INFINITY,
+        when: ({ commands }) => commands.some(([name]) => name?.toUpperCase() === "HDEL"),
+      });
+      await dialog.getByRole("button", { name: "Revoke" }).click();
+      await dialog.getByRole("alert").waitFor(OUTAGE_WAIT_OPTIONS);
+    } finally {
+      scene.faults.clear();
+    }
+    await dialog.getByRole("button", { name: button }).click();
+    await dialog.waitFor({ state: "detached" });
+    await page.getByText("No matching keys.").waitFor();
+  },
+);
