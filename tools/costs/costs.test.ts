@@ -9,7 +9,7 @@ import { type Cost, measureCosts } from "./costs.ts";
 /** A long-polling wait can vary by one command, depending on timers. */
 const TOLERANCE = 0.1;
 
-test("the request and command counts in docs/concepts/costs.md match npm run costs", async () => {
+test("the request and command counts in docs/reference/service.md match npm run costs", async () => {
   const documented = await readTable("Per 1,000 operations");
   const measured = await measureCosts();
   expect(documented).toHaveLength(measured.length);
@@ -23,7 +23,7 @@ test("the request and command counts in docs/concepts/costs.md match npm run cos
 
 /** Returns the rows of the table whose first column has this heading. */
 async function readTable(heading: string): Promise<Cost[]> {
-  const page = await readFile(new URL("../../docs/concepts/costs.md", import.meta.url), "utf8");
+  const page = await readFile(new URL("../../docs/reference/service.md", import.meta.url), "utf8");
   const table = page.match(/(?:^\|.*\n)+/gm)?.find((text) => text.startsWith(`| ${heading}`)) ?? "";
   return table.split("\n").flatMap((line) => {
     const [, label, requests, billed] = line.split("|").map((cell) => cell.trim());

@@ -41,7 +41,8 @@ onEveryEngine("the lock service on a database with many unrelated keys", (fixtur
     "%s scans the documented number of keys per command if COUNT is limited as on Upstash",
     async (path) => {
       const [, figure = ""] =
-        /([\d,]+)\s+keys/.exec(readPage("docs/concepts/costs.md").split("## Data freshness")[1] ?? "") ?? [];
+        /([\d,]+)\s+keys/.exec(readPage("docs/reference/service.md").split("## Data freshness")[1] ?? "") ??
+        [];
       const scene = await startAlertsFixture(fixture, withoutAlerts);
       using _scanLimit = limitScansLikeUpstash();
       await scene.addOtherKeys(20_000);

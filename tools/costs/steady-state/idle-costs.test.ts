@@ -9,7 +9,7 @@ import { IDLE_SCENARIOS, measureIdleCost } from "./measure-idle-costs.ts";
 
 const HEADINGS = ["Per 30 days", "Most database requests per call", "Billed commands", "Upstash"];
 
-test("the monthly costs of an always-on service in docs/concepts/costs.md match the measurements", {
+test("the monthly costs of an always-on service in docs/reference/service.md match the measurements", {
   tags: "nightly",
   timeout: 300_000,
 }, async () => {
@@ -27,7 +27,7 @@ test("the monthly costs of an always-on service in docs/concepts/costs.md match 
       `$${upstashPrice(billed).toFixed(2)}`,
     ]);
   }
-  await expectFigures("docs/concepts/costs.md", "| Per 30 days", /^\|.*\|/gs, [
+  await expectFigures("docs/reference/service.md", "| Per 30 days", /^\|.*\|/gs, [
     markdownTable(HEADINGS, rows),
   ]);
 });

@@ -12,7 +12,7 @@ import { type Env, withMeter } from "./usage-meter.ts";
 // Measures the monthly cost of a service that's only being observed, while its locks and jobs never change.
 
 export interface IdleScenario {
-  /** The label in docs/concepts/costs.md. */
+  /** The label in docs/reference/service.md. */
   readonly label: string;
   readonly otherKeys?: number;
   readonly locks?: number;

@@ -35,11 +35,11 @@ test("an editor's lease costs about 2,000 commands an hour, or 2,700 with useLoc
   expect(lease.commands).toBeLessThan(2050);
   expect(prices.editor.commands, "with the watch and alerts").toBeLessThan(2750);
   const figures = [formatRounded(lease.commands), formatRounded(prices.editor.commands)];
-  await expectFigures("docs/concepts/costs.md", "`useLock`", /\d+,\d{3}/g, figures);
+  await expectFigures("docs/reference/service.md", "`useLock`", /\d+,\d{3}/g, figures);
 }, 120_000);
 
 test("the service's documented costs under steady traffic match the measurements", async () => {
-  const page = "docs/concepts/costs.md";
+  const page = "docs/reference/service.md";
   const brief = await measureServiceTraffic(240_000, 500);
   const long = await measureServiceTraffic(240_000, 20_000);
   const frequent = await measureServiceTraffic(1000, 500);
