@@ -1,4 +1,4 @@
-// A paid database can serve reads from a lagging replica. Each response includes a sync token, and a request that sends
+// Every Upstash plan can serve reads from a lagging replica. Each response includes a sync token, and a request sending
 // the token back sees data at least as recent as that response. The token from acquiring a lock therefore lets the
 // client read the previous holder's writes.
 
