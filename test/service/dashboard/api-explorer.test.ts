@@ -165,7 +165,69 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("the API explorer", 
       return form.locator("pre").textContent();
     };
     expect(await outcomeOf(await fill(page, "countDownLatch"))).toContain("may have taken effect");
-    expect(await outcomeOf(await fill(page, "getMe"))).not.toContain("may have taken effect");
+    for (const read of ["getMe", "readLockStates", "lookAtTasks"])
+      expect(await outcomeOf(await fill(page, read))).not.toContain("may have taken effect");
+  });
+
+  it("warns that a write may have taken effect if a proxy answers 504, but not a read or a rejected write", async () => {
+    const page = await openExplorer();
+    const outcomeOf = async (form: Locator, status: number) => {
+      await click(form, "Send");
+      await form.getByText(`HTTP ${status}`).waitFor();
+      await form.locator("button:disabled", { hasText: "Stop" }).waitFor();
+      return form.locator("pre").textContent();
+    };
+    const invalid = await fill(page, "countDownLatch", { body: {} });
+    expect(await outcomeOf(invalid, 422)).not.toContain("may have taken effect");
+
+    await page.route("**/v1/**", (route) => route.fetch().then(() => route.fulfill({ status: 504 })));
+    const body = { count: 3, keepMs: 60_000 };
+    const form = await fill(page, "countDownLatch", { "path:name": "timed-out", body });
+    expect(await outcomeOf(form, 504)).toContain("may have taken effect");
+    expect(await call("latches/timed-out/count-down", { ...body, n: 0 })).toEqual({ remaining: 2 });
+    expect(await outcomeOf(await fill(page, "readLockStates"), 504)).not.toContain("may have taken effect");
+  });
+
+  it.each(["watchLocks", "streamWakeUps", "streamEvents"])(
+    "says only that a stream was stopped or has ended (%s)",
+    async (operationId) => {
+      using proxy = await startLossyProxy(url);
+      const page = await openExplorer(proxy.url);
+      const form = await fill(page, operationId);
+      const lastLineAfter = async (end: () => unknown) => {
+        await click(form, "Send");
+        await form.locator("button:enabled", { hasText: "Stop" }).waitFor();
+        await form.getByText(/^HTTP 200\s+\S/).waitFor();
+        await end();
+        await form.locator("button:disabled", { hasText: "Stop" }).waitFor();
+        return (await form.locator("pre").textContent())?.split("\n").at(-1);
+      };
+      expect(await lastLineAfter(() => click(form, "Stop"))).toBe("Stopped.");
+      expect(await lastLineAfter(() => proxy[Symbol.dispose]())).toMatch(/^The stream ended: /);
+
+      await page.route("**/v1/**", (route) =>
+        route.fulfill({ contentType: "text/event-stream", body: ":\n\n" }),
+      );
+      await click(form, "Send");
+      await form.getByText("The stream ended.").waitFor();
+    },
+  );
+
+  it("names the fields to replace in the sample that extends several locks", async () => {
+    const page = await openExplorer();
+    const acquireForm = await fill(page, "acquireLocks");
+    await click(acquireForm, "Send");
+    await acquireForm.getByText(/"lease".*}/s).waitFor();
+    const [lease] = await shownLeases(acquireForm);
+    const form = await fill(page, "extendLeases");
+    await click(form, "Send");
+    await form.getByText(/"remainingMs": \[\s+0,\s+0/).waitFor();
+
+    const named = await form.locator("p", { hasText: "Replace" }).locator("code").allTextContents();
+    const sample = await form.locator("textarea").inputValue();
+    const body = JSON.parse(sample, (field, value) => (named.includes(field) ? lease[field] : value));
+    await click(await fill(page, "extendLeases", { body }), "Send");
+    await form.getByText(/"remainingMs": \[\s+[1-9]\d+,\s+[1-9]/).waitFor();
   });
 
   it("shows every lease, and accepts each one's owner and fence in the convert, extend, and release samples", async () => {

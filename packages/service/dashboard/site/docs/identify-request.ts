@@ -22,6 +22,7 @@ export const LEASE_OPERATIONS: readonly string[] = [
   "extendLock",
   "convertLock",
   "releaseLock",
+  "extendLeases",
   "releaseLeases",
 ];
 

@@ -10,6 +10,7 @@ import {
   createExample,
   DescriptionText,
   describeType,
+  type Operation,
   type OperationProps,
   type Parameter,
   resolveRef,
@@ -44,8 +45,12 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
     const controller = new AbortController();
     activeRequestController.value = controller;
     responseText.value = "";
+    isStream.value = false;
     let unseenRequest: TrackedRequest | undefined;
     let warning: string | undefined;
+    const addNotes = (...notes: (string | undefined)[]) => {
+      responseText.value = [responseText.value.trimEnd(), ...notes].filter(Boolean).join("\n\n");
+    };
     try {
       const request = buildRequest(path, parameters, new FormData(event.currentTarget as HTMLFormElement));
       unseenRequest = identifyRequest(operation, request, apiKey.value);
@@ -55,7 +60,7 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
       const { headers, body } = request;
       // A request that can be withdrawn knows best what it may leave behind.
       if (unseenRequest) warning = unseenRequest.warning;
-      else if (method.toUpperCase() !== "GET") warning = UNCONFIRMED_WARNING;
+      else if (isWrite(method, operation)) warning = UNCONFIRMED_WARNING;
       const response = await fetch(url, { method, headers, body, signal: controller.signal });
       const statusLine = `HTTP ${response.status}\n\n`;
       responseText.value = statusLine;
@@ -66,12 +71,14 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
       const secretId = response.ok && recordSecret(operation, responseText.value.slice(statusLine.length));
       responseText.value = prettyPrintResponse(responseText.value);
       if (secretId) keptResponses.value = new Map(keptResponses.value).set(secretId, responseText.value);
-      if (response.status < 500) unseenRequest?.keep();
+      if (isStream.value) addNotes("The stream ended.");
+      // A proxy or the service can fail after the database has applied the request.
+      if (response.status >= 500) addNotes(warning);
+      else unseenRequest?.keep();
     } catch (error) {
-      const outcome = controller.signal.aborted
-        ? "Stopped."
-        : `${warning ? "The response was not received" : "The request failed"}: ${(error as Error).message}`;
-      responseText.value = `${responseText.value}\n${outcome}\n${warning ?? ""}`.trim();
+      let failure = warning ? "The response was not received" : "The request failed";
+      if (responseText.value) failure = isStream.value ? "The stream ended" : "The response was cut off";
+      addNotes(controller.signal.aborted ? "Stopped." : `${failure}: ${(error as Error).message}`, warning);
     } finally {
       unseenRequest?.withdraw();
       activeRequestController.value = undefined;
@@ -116,9 +123,9 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
       )}
       {LEASE_OPERATIONS.includes(operation.operationId) && (
         <p class="muted">
-          Replace the sample's <code>owner</code>, and any <code>fence</code>, with the values from your
-          acquire response. Otherwise, the response describes a lease that has ended, even if yours is still
-          held.
+          Replace the sample's <code>owner</code>, and any <code>attemptId</code> or <code>fence</code>, with
+          the values from your acquire response. Otherwise, the response describes a lease that has ended,
+          even if yours is still held.
         </p>
       )}
       {/* Separate buttons, because one that turns back into Send during a click on Stop would submit the form. */}
@@ -152,6 +159,13 @@ function ResponseText({ text, followsEnd = false }: { text: string; followsEnd?:
       {text}
     </pre>
   );
+}
+
+/** Streams and some reads use POST only because they need a body. */
+function isWrite(method: string, { security = [], responses }: Operation): boolean {
+  const isRead = security.some(({ key: scopes }) => scopes?.includes("locks:read"));
+  const isStream = responses[200]?.content?.["text/event-stream"] !== undefined;
+  return method.toUpperCase() !== "GET" && !isRead && !isStream;
 }
 
 function buildRequest(
