@@ -2,7 +2,7 @@ import { useLock } from "holdfast/react";
 import type { MouseEvent } from "react";
 import { LockBanner } from "./lock-banner.tsx";
 import type { DocumentInfo, Session } from "./session.ts";
-import type { Drafts } from "./use-drafts.ts";
+import { type Drafts, discardQuestion } from "./use-drafts.ts";
 import { useFailure } from "./use-failure.ts";
 import { useText } from "./use-text.ts";
 
@@ -27,11 +27,8 @@ export function Editor({ id, title, session, drafts, isShown }: EditorProps) {
     if (await save()) await release();
   };
   const discard = () => {
-    const question =
-      drafts.get(id)?.lastSave === "unconfirmed"
-        ? "Discard your changes? Your last save may have been stored, and this won't undo it."
-        : "Discard the text that is not saved?";
-    if (confirm(question)) text.discard();
+    const draft = drafts.get(id);
+    if (draft && confirm(discardQuestion([draft]))) text.discard();
   };
 
   // Every button here disappears or is disabled after a click, which would drop the focus. It can't go to the text or

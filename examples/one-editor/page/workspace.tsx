@@ -2,7 +2,7 @@ import { useEffect, useState, useSyncExternalStore } from "react";
 import { DocumentList } from "./document-list.tsx";
 import { Editor } from "./editor.tsx";
 import type { DocumentInfo, Session } from "./session.ts";
-import { useDrafts } from "./use-drafts.ts";
+import { discardQuestion, useDrafts } from "./use-drafts.ts";
 
 export function Workspace({ session, onSignOut }: { session: Session; onSignOut: () => void }) {
   const [documents, setDocuments] = useState<DocumentInfo[]>([]);
@@ -18,7 +18,7 @@ export function Workspace({ session, onSignOut }: { session: Session; onSignOut:
   // An editor stays mounted until its save ends. Unmounting releases the lock, so the server would reject the save.
   const mounted = documents.filter(({ id }) => id === openId || drafts.get(id)?.lastSave === "pending");
   const signOut = () => {
-    if (drafts.isEmpty || confirm("Sign out, and discard the text that is not saved?")) onSignOut();
+    if (drafts.all.length === 0 || confirm(`You're signing out. ${discardQuestion(drafts.all)}`)) onSignOut();
   };
 
   return (

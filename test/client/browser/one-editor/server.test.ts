@@ -54,7 +54,8 @@ it("the server rejects a save if another user takes over and opens the document 
     const { fence } = await bob.locks.acquire("document:roadmap", { steal: true });
     bobsText = await (await bob.call("POST", "documents/roadmap/open", { fence })).text();
   };
-  const saved = await ann.call("PUT", "documents/roadmap", { text: "By Ann", version: 0, fence: anns.fence });
+  // This is the version after Bob's open, so only the fencing token is outdated.
+  const saved = await ann.call("PUT", "documents/roadmap", { text: "By Ann", version: 1, fence: anns.fence });
   expect(saved.status).toBe(409);
   expect(bobsText).toContain("First quarter");
 });
@@ -66,6 +67,23 @@ it("the server rejects a slow save if a later save under the same lease finishes
   duringCheck = async () => void (await save("Later"));
   expect((await save("Earlier")).status).toBe(409);
   expect(await ann.read("onboarding")).toBe("Later");
+});
+
+it("the server rejects a slow save if the document is reopened under the same lease", async () => {
+  const ann = userOf("Ann");
+  const { fence } = await ann.locks.acquire("document:price-list", { ttlMs: 60_000 });
+  let version = 0;
+  const open = async () => {
+    version = Number(
+      (await ann.call("POST", "documents/price-list/open", { fence })).headers.get("x-version"),
+    );
+  };
+  const save = (text: string) => ann.call("PUT", "documents/price-list", { text, version, fence });
+  await open();
+  duringCheck = open;
+  expect((await save("Discarded")).status).toBe(409);
+  expect((await save("Typed afterward")).status).toBe(204);
+  expect(await ann.read("price-list")).toBe("Typed afterward");
 });
 
 it("the server lets only the lock holder open a document, so others cannot raise its fencing token", async () => {
