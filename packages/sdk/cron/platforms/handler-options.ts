@@ -85,7 +85,10 @@ interface PlatformOptions {
    * `store`. Default: the Worker's `env` on Cloudflare, and the process environment elsewhere.
    */
   readonly env?: object;
-  /** This client's name in the history, 1 to 128 UTF-16 code units. Default: the platform name, such as `vercel`. */
+  /**
+   * This client's name in the history, 1 to 128 UTF-16 code units. Default: the platform name, such as `vercel`. If you
+   * later add `oncePer`, a run that has only an ID counts as a QStash delivery only if this was `qstash`.
+   */
   readonly host?: string;
 }
 
