@@ -287,6 +287,26 @@ describe("an audit entry", () => {
     },
   );
 
+  it("is retried together with the others of a bulk rerun, in fewer requests than there are entries", async () => {
+    const scene = await setUp("one database");
+    const runs = Array.from({ length: 30 }, (_, i) => ({ job: `job-${i}`, occurrence: "monday" }));
+    for (const run of runs) await scene.cron.run(run, () => {});
+    let outageEndsAt: number | undefined;
+    let auditRequestCount = 0;
+    scene.service.link = async ({ body, deliver }) => {
+      if (isAuditWrite(body)) auditRequestCount++;
+      if (outageEndsAt !== undefined && Date.now() < outageEndsAt) return sleep(5).then(badGateway);
+      const response = await deliver();
+      if (outageEndsAt !== undefined || !(await response.clone().text()).includes("reopened"))
+        return response;
+      outageEndsAt = Date.now() + 15_000;
+      return badGateway();
+    };
+    await scene.call("POST", "tasks/again", { runs, force: true });
+    expect(await scene.entries("job-reopened")).toHaveLength(runs.length);
+    expect(auditRequestCount).toBeLessThan(runs.length);
+  });
+
   it("stops being retried within the 30 seconds that a Worker allows, if the database hangs", async () => {
     const sentAt: number[] = [];
     await forceReleaseWith(() => {
