@@ -158,6 +158,34 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("unconfirmed saves i
     expect(await questionAfter(tab, "Discard")).toContain(WARNING);
   });
 
+  it("rejects a late save after the user has gone back to the text that's stored", async () => {
+    await using ann = await createUser(f.browser, f.app, "Ann");
+    const tab = await ann.open("style-guide");
+    const next = await catchRequests(tab);
+    await tab.append(" One");
+    const storedSave = next(isSave);
+    await tab.click("Save");
+    await loseResponse(await storedSave);
+    await tab.showsLabel("Save not confirmed");
+
+    await tab.append("!");
+    const [outdatedSave, retry] = [next(isSave), next(isSave).then(strand)];
+    await tab.click("Save");
+    const request = await outdatedSave;
+    const read = next(isRead);
+    await request.continue();
+    await (await read).continue();
+    const deliverRetry = await retry;
+    await tab.showsLabel("Save not confirmed");
+
+    await tab.page.focus("textarea");
+    await tab.page.keyboard.press("Backspace");
+    await tab.click("Save");
+    await tab.showsLabel("Saved");
+    expect(await deliverRetry()).toBe(409);
+    expect(await storedText("style-guide")).toMatch(/ One$/);
+  });
+
   it("never stores discarded text under new text if the lock database hangs for 11 seconds", {
     tags: ["nightly"],
     timeout: 120_000,
