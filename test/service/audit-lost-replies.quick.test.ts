@@ -223,21 +223,27 @@ describe("when an action's first reply is lost", () => {
     expect(await scene.entries(action)).toMatchObject([UNCONFIRMED]);
   });
 
-  it("a rerun is audited, although the resent command finds that it has succeeded", async () => {
-    const scene = await setUp("one database");
-    await scene.cron.run(RUN, () => Promise.reject(new Error("failed"))).catch(() => {});
-    let hasLostReply = false;
-    scene.service.link = async ({ body, deliver }) => {
-      const response = await deliver();
-      if (hasLostReply || !(await response.clone().text()).includes("reopened") || isAuditWrite(body))
-        return response;
-      hasLostReply = await hasRerun(scene);
-      return dropRequest();
-    };
-    const response = await scene.call("POST", "jobs/report/again", { occurrence: "monday" });
-    expect(await response.json()).toEqual({ state: "succeeded" });
-    expect(await scene.entries("job-reopened")).toMatchObject([UNCONFIRMED]);
-  });
+  it.each([
+    ["a rerun", "jobs/report/again", { occurrence: "monday" }, { state: "succeeded" }],
+    ["a bulk rerun", "tasks/again", { runs: [RUN] }, { runs: [{ ...RUN, state: "succeeded" }] }],
+  ])(
+    "%s is audited, although the resent command finds that it has succeeded",
+    async (_, path, request, answer) => {
+      const scene = await setUp("one database");
+      await scene.cron.run(RUN, () => Promise.reject(new Error("failed"))).catch(() => {});
+      let hasLostReply = false;
+      scene.service.link = async ({ body, deliver }) => {
+        const response = await deliver();
+        if (hasLostReply || !(await response.clone().text()).includes("reopened") || isAuditWrite(body))
+          return response;
+        hasLostReply = await hasRerun(scene);
+        return dropRequest();
+      };
+      const response = await scene.call("POST", path, request);
+      expect(await response.json()).toEqual(answer);
+      expect(await scene.entries("job-reopened")).toMatchObject([UNCONFIRMED]);
+    },
+  );
 });
 
 it("the audit log names no key that never existed, if a key creation is retried", async () => {

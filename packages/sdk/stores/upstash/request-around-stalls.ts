@@ -2,7 +2,10 @@ import { parseUrl } from "../../core/parse-url.ts";
 import { sendAroundStalls } from "../../core/store/stalled-connections.ts";
 import type { UpstashRequest, UpstashRequester } from "./read-your-writes-token.ts";
 
-const RESPONSE_ERROR_NAME = /^(Upstash|SyntaxError)/;
+/** Whether `@upstash/redis` threw this error for a response that it received. */
+export function isUpstashResponseError(error: Error | undefined): boolean {
+  return /^(Upstash|SyntaxError)/.test(error?.name ?? "");
+}
 
 /**
  * Sends a request through the client, avoiding connections that have gone silent.
@@ -20,7 +23,7 @@ export async function requestAroundStalls(
   const { reply } = await sendAroundStalls(origin, request.signal, async (connectionInit) => {
     const reply = connectionInit ? withFetchInit(origin, connectionInit, send) : send();
     // The client throws for a response such as NOSCRIPT, and makes up a response after an abort.
-    await reply.catch((error) => RESPONSE_ERROR_NAME.test(error?.name) || Promise.reject(error));
+    await reply.catch((error) => isUpstashResponseError(error) || Promise.reject(error));
     request.signal.throwIfAborted();
     return { reply };
   });
