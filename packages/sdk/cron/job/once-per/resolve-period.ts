@@ -20,9 +20,9 @@ import {
 // Decides which occurrence a delivery of a job with `oncePer` belongs to. An occurrence is still named by its time, so
 // code without the option, as in a rolling deployment, gets the same record and idempotency keys for that time.
 //
-// A delivery's period is that of its occurrence's recorded run, or else that of its due time. "Named" means that the
-// caller passed the occurrence, and `period-runs.ts` decides whether a period's runs are unclear. The first row that
-// matches applies:
+// If a delivery's occurrence has a recorded run, the delivery is in that run's period. Otherwise, its due time decides.
+// "Named" means that the caller passed the occurrence, and `period-runs.ts` decides whether a period's runs are unclear.
+// The first row that matches applies:
 //
 //   The period has       The delivery                                                Result
 //   anything             has a date as its occurrence, which isn't recorded          invalid-argument
