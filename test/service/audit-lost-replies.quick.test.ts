@@ -246,6 +246,41 @@ describe("when an action's first reply is lost", () => {
   );
 });
 
+it.each(["a rerun", "a bulk rerun"] as const)(
+  "P3 %s with force runs the job once, although it succeeds before the command is resent",
+  async (name) => {
+    const scene = await setUp("one database");
+    const call = await ROUTES[name].prepare(scene);
+    let hasLostReply = false;
+    scene.service.link = async ({ body, deliver }) => {
+      const response = await deliver();
+      if (hasLostReply || !(await response.clone().text()).includes("reopened") || isAuditWrite(body))
+        return response;
+      hasLostReply = await hasRerun(scene);
+      return dropRequest();
+    };
+    await scene.call(...call);
+    expect([hasLostReply, await hasRerun(scene)]).toEqual([true, false]);
+    expect(await scene.entries("job-reopened")).toMatchObject([UNCONFIRMED]);
+  },
+);
+
+it.each([
+  ["jobs/report/again", { occurrence: "monday" }],
+  ["tasks/again", { runs: [RUN] }],
+])("%s isn't audited if it changed nothing, and only its read was resent", async (path, request) => {
+  const scene = await setUp("one database");
+  await hasRerun(scene);
+  let hasDroppedRead = false;
+  scene.service.link = ({ body, deliver }) => {
+    if (hasDroppedRead || !body.includes(RUN.occurrence)) return deliver();
+    hasDroppedRead = true;
+    return dropRequest();
+  };
+  expect((await scene.call("POST", path, request)).ok).toBe(true);
+  expect([hasDroppedRead, await scene.entries("job-reopened")]).toEqual([true, []]);
+});
+
 it("the audit log names no key that never existed, if a key creation is retried", async () => {
   const scene = await setUp("one database");
   scene.service.link = async ({ body, deliver }) => {

@@ -1,7 +1,8 @@
 -- Lets a task run again and resets its attempt count.
 --
 -- KEYS  1 task  2 job  3 run order  4 runs. A `once` key has only the first.
--- ARGV  1 "1" to also reopen a success
+-- ARGV  1 ID of an attempt to reopen even if it succeeded, or "". A flag would let a resent request reopen the
+--         rerun that its first copy allowed
 --       2 ID of an attempt whose lease is known to have ended, or ""
 -- reply {"reopened" | "succeeded" | "running" | "unknown", now}
 --       | {"newer", now}: a newer version wrote the record
@@ -14,14 +15,14 @@ local Job = require('jobs.job-record')
 local Runs = require('jobs.run-history')
 local Task = require('runs.task-record')
 
-local force = ARGV[1] == '1'
+local forced_id = ARGV[1]
 local abandoned_id = ARGV[2]
 
 local now = Clock.now()
 local task = Task.read(KEYS[1])
 if not task then return { 'newer', now } end
 if not task.state then return { 'unknown', now } end
-if task.state == 'succeeded' and not force then return { 'succeeded', now } end
+if task.state == 'succeeded' and Runs.id(task) ~= forced_id then return { 'succeeded', now } end
 if task.state == 'running' then
   if now < task.deadline and Runs.id(task) ~= abandoned_id then return { 'running', now } end
   local job = Job.read(KEYS[2], KEYS[3], KEYS[4])
