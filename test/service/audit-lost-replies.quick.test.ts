@@ -224,10 +224,10 @@ describe("when an action's first reply is lost", () => {
   });
 
   it.each([
-    ["a rerun", "jobs/report/again", { occurrence: "monday" }, { state: "succeeded" }],
-    ["a bulk rerun", "tasks/again", { runs: [RUN] }, { runs: [{ ...RUN, state: "succeeded" }] }],
+    ["a rerun", "jobs/report/again", { occurrence: "monday" }, { state: "reopened" }],
+    ["a bulk rerun", "tasks/again", { runs: [RUN] }, { runs: [{ ...RUN, state: "reopened" }] }],
   ])(
-    "%s is audited, although the resent command finds that it has succeeded",
+    "%s is confirmed and audited, although the job succeeds before the command is resent",
     async (_, path, request, answer) => {
       const scene = await setUp("one database");
       await scene.cron.run(RUN, () => Promise.reject(new Error("failed"))).catch(() => {});
@@ -241,7 +241,7 @@ describe("when an action's first reply is lost", () => {
       };
       const response = await scene.call("POST", path, request);
       expect(await response.json()).toEqual(answer);
-      expect(await scene.entries("job-reopened")).toMatchObject([UNCONFIRMED]);
+      expect((await scene.entries("job-reopened")).map(({ reason }) => reason)).toEqual([undefined]);
     },
   );
 });
@@ -250,7 +250,8 @@ it.each(["a rerun", "a bulk rerun"] as const)(
   "P3 %s with force runs the job once, although it succeeds before the command is resent",
   async (name) => {
     const scene = await setUp("one database");
-    const call = await ROUTES[name].prepare(scene);
+    const { prepare }: Route = ROUTES[name];
+    const call = await prepare(scene);
     let hasLostReply = false;
     scene.service.link = async ({ body, deliver }) => {
       const response = await deliver();
@@ -261,7 +262,7 @@ it.each(["a rerun", "a bulk rerun"] as const)(
     };
     await scene.call(...call);
     expect([hasLostReply, await hasRerun(scene)]).toEqual([true, false]);
-    expect(await scene.entries("job-reopened")).toMatchObject([UNCONFIRMED]);
+    expect((await scene.entries("job-reopened")).map(({ reason }) => reason)).toEqual([undefined]);
   },
 );
 

@@ -73,9 +73,15 @@ export const COMMANDS = {
   begin,
   finish,
   "remove-job": removeJob,
-  reopen: (context: CommandContext, task: Task, force: boolean, lostAttemptIds: readonly string[]) =>
+  reopen: (
+    context: CommandContext,
+    task: Task,
+    force: boolean,
+    lostAttemptIds: readonly string[],
+    id?: string,
+  ) =>
     readWithRunningAttempts(context, lostAttemptIds, (isAttemptOver) =>
-      reopen(context, task, force, isAttemptOver),
+      reopen(context, task, force, isAttemptOver, id),
     ),
   look: (
     context: CommandContext,

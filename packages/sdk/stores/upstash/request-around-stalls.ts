@@ -2,10 +2,7 @@ import { parseUrl } from "../../core/parse-url.ts";
 import { sendAroundStalls } from "../../core/store/stalled-connections.ts";
 import type { UpstashRequest, UpstashRequester } from "./read-your-writes-token.ts";
 
-/** Whether `@upstash/redis` threw this error for a response that it received. */
-export function isUpstashResponseError(error: Error | undefined): boolean {
-  return /^(Upstash|SyntaxError)/.test(error?.name ?? "");
-}
+const RESPONSE_ERROR_NAME = /^(Upstash|SyntaxError)/;
 
 /**
  * Sends a request through the client, avoiding connections that have gone silent.
@@ -23,7 +20,7 @@ export async function requestAroundStalls(
   const { reply } = await sendAroundStalls(origin, request.signal, async (connectionInit) => {
     const reply = connectionInit ? withFetchInit(origin, connectionInit, send) : send();
     // The client throws for a response such as NOSCRIPT, and makes up a response after an abort.
-    await reply.catch((error) => isUpstashResponseError(error) || Promise.reject(error));
+    await reply.catch((error) => RESPONSE_ERROR_NAME.test(error?.name) || Promise.reject(error));
     request.signal.throwIfAborted();
     return { reply };
   });

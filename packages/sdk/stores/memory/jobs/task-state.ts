@@ -32,7 +32,7 @@ export interface TaskState {
    * first.
    */
   calls?: readonly string[];
-  /** `once` only: recent calls that cleared the key, newest first. */
+  /** Recent `forget` or `reopen` calls that cleared the outcome, newest first. */
   forgottenBy: readonly string[];
   /** `once` only: the latest attempt whose result is shared with waiting calls but not retained, or 0. */
   sharedAttempt: number;
