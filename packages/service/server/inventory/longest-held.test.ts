@@ -1,5 +1,5 @@
 import { createLocks, restStore } from "@holdfast/sdk";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import type { LockPageBody, StuckBody } from "../../protocol/index.ts";
 import { createTestLockApp, testService } from "../test-service.ts";
 
@@ -10,6 +10,9 @@ test("a semaphore is ranked by its oldest holder after ten others have joined", 
   const join = (host: string) =>
     app.acquire("pool", { kind: "semaphore", permits: 50, weight: 2, ttlMs: 600_000, metadata: { host } });
   await join("stuck");
+  // The two start times come from different replies, and each is off by its reply's delay.
+  const joinedAt = Date.now();
+  await vi.waitUntil(() => Date.now() > joinedAt + 1000, 5000);
   await app.acquire("mutex", { ttlMs: 600_000 });
   for (let i = 0; i < 10; i++) await join(`new-${i}`);
   const expected = [{ name: "pool", holder: { metadata: { host: "stuck" } } }, { name: "mutex" }];
