@@ -1,7 +1,8 @@
+import { randomBytes } from "node:crypto";
 import { expect, it, vi } from "vitest";
-import { restStore } from "../../packages/sdk/core/index.ts";
+import { restStore, systemClock } from "../../packages/sdk/core/index.ts";
 import { finishAndReleaseJobScript } from "../../packages/sdk/cron/commands/scripts.generated.ts";
-import { reopenTask } from "../../packages/sdk/cron/index.ts";
+import { createCron, reopenTask } from "../../packages/sdk/cron/index.ts";
 import { taskKeys } from "../../packages/sdk/runs/commands/redis-key-names.ts";
 import { DAY_MS } from "../../packages/sdk/runs/limits-and-validation.ts";
 import { adjustableClock, onEveryEngine, TOKEN } from "../support/fixture.ts";
@@ -18,6 +19,16 @@ onEveryEngine("rerunning a cron occurrence", (f) => {
     await cron.run(task, () => "bad data");
     expect(await cron.run({ ...task, force: true }, () => "good")).toMatchObject({ outcome: "ran" });
     expect(await cron.run(task, () => "third")).toMatchObject({ why: "succeeded", result: "good" });
+  });
+
+  it("force takes its randomness from the client's clock", async () => {
+    const clock = { ...systemClock, randomBytes: (length: number) => new Uint8Array(randomBytes(length)) };
+    const cron = createCron({ store: restStore({ url: f.gateway.url, token: TOKEN, clock }), clock });
+    const task = newTask();
+    await cron.run(task, () => {});
+    using platformRandomness = vi.spyOn(crypto, "getRandomValues");
+    expect(await cron.run({ ...task, force: true }, () => {})).toMatchObject({ outcome: "ran" });
+    expect(platformRandomness).not.toHaveBeenCalled();
   });
 
   it("force reruns an occurrence that has used all its attempts", async () => {

@@ -266,6 +266,24 @@ it.each(["a rerun", "a bulk rerun"] as const)(
   },
 );
 
+it.each(["a rerun", "a bulk rerun"] as const)(
+  "P3 %s with force runs the job once, although it succeeds before the client retries a 503",
+  async (name) => {
+    const scene = await setUp("one database");
+    const { prepare }: Route = ROUTES[name];
+    const call = await prepare(scene);
+    scene.service.link = async ({ body, deliver }) => {
+      const response = await deliver();
+      const isReopened = (await response.clone().text()).includes("reopened") && !isAuditWrite(body);
+      return isReopened ? badGateway() : response;
+    };
+    expect((await scene.call(...call)).status).toBe(503);
+    expect(await hasRerun(scene)).toBe(true);
+    expect((await scene.callHealthy(...call)).status).toBe(200);
+    expect(await hasRerun(scene)).toBe(false);
+  },
+);
+
 it.each([
   ["jobs/report/again", { occurrence: "monday" }],
   ["tasks/again", { runs: [RUN] }],

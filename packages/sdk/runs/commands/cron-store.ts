@@ -17,7 +17,10 @@ export interface StoreBeginRequest extends BeginAsk {
 
 export interface CronStoreCommands extends Required<Omit<CronCommands, "reopen">> {
   begin(request: StoreBeginRequest, options: RunOptions): Promise<BeginReply>;
-  reopen(request: Task & { readonly force: boolean }, options: RunOptions): Promise<Reopened>;
+  reopen(
+    request: Task & { readonly force: boolean; readonly id?: string },
+    options: RunOptions,
+  ): Promise<Reopened>;
 }
 
 export function isCronStore(store: Store): store is CronStore {
