@@ -1,6 +1,8 @@
 import { expect, onTestFinished, test } from "vitest";
 import { startGateway } from "../../packages/dev/gateway/index.ts";
 import { lockService } from "../../packages/service/server/index.ts";
+import { RedisClient } from "../../packages/service/server/instance/redis-client.ts";
+import { sendAndWait } from "../../packages/service/server/test-service.ts";
 import { ISSUER, signToken } from "../client/sign-jwt.ts";
 
 const OPERATOR_KEY = "operator-key-for-tests";
@@ -34,4 +36,17 @@ test("acquire and extend each cost one more Redis command with a user's JWT than
   await costs(OPERATOR_KEY, "loads-the-scripts");
   const { acquire, extend } = await costs(OPERATOR_KEY, "a");
   expect(await costs(await signToken("ann"), "b")).toEqual({ acquire: acquire + 1, extend: extend + 1 });
+});
+
+test("a logged denial costs two Redis commands, and its log expires", async () => {
+  const gateway = await startGateway({ port: 0, tokens: "t" });
+  onTestFinished(() => gateway.close());
+  const redis = { url: gateway.url, token: "t" };
+  const app = lockService({ redis, operatorKey: OPERATOR_KEY });
+  await gateway.meter.reset();
+  expect((await sendAndWait(app, "GET", "/v1/locks", { token: "wrong" })).status).toBe(401);
+  expect((await gateway.meter.read()).billedCommands).toBe(2);
+  const { json } = await sendAndWait(app, "GET", "/v1/audit?kind=refusals", { token: OPERATOR_KEY });
+  expect(json.entries).toMatchObject([{ action: "refused" }]);
+  expect(await new RedisClient(redis).ttl("holdfast:svc:audit-refusals")).toBeGreaterThan(0);
 });
