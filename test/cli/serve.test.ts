@@ -11,7 +11,9 @@ import { startRedisCluster, startRedisServer } from "../../packages/dev/testing/
 import { createLocks, restStore } from "../../packages/sdk/core/index.ts";
 import { TOKEN } from "../support/fixture.ts";
 import { clearBeforeRetry } from "../support/flush-database-before-retry.ts";
+import { TRUST_ENV } from "../support/loopback-certificate.ts";
 import { startSingleAddressCluster } from "../support/single-address-cluster.ts";
+import { startTlsFront } from "../support/tls-front.ts";
 import { type CliProcess, setupCli } from "./cli.ts";
 import { cpuTimeMs, listDescendants, memoryKilobytes } from "./process-usage.ts";
 
@@ -260,4 +262,18 @@ describe("holdfast serve with invalid settings", () => {
     expect(ended.err).toContain(`--memory can't be used with a database, but ${variable} is set`);
     expect(ended.err).not.toContain(TOKEN);
   });
+});
+
+it("P15 holdfast serve looks up an API key after its HTTP/2 connection to the database goes silent", async () => {
+  await using front = await startTlsFront(gateway.url);
+  const url = await ready(serve({ ...overRest(), ...TRUST_ENV, UPSTASH_REDIS_REST_URL: front.url }));
+  const response = await call(`${url}/v1/keys`, KEY, {
+    label: "app",
+    scopes: ["locks:read"],
+    prefixes: [""],
+  });
+  const { key } = (await response.json()) as { key: string };
+  expect(front.requests[0]?.httpVersion).toBe("2.0");
+  front.network.silence();
+  await expect.poll(async () => (await call(`${url}/v1/me`, key)).status, { timeout: 20_000 }).toBe(200);
 });
