@@ -13,7 +13,7 @@ export interface CliContext {
 /** `--connection` can't be named `--env-file`, because Node would intercept it. */
 export function addConnectionOptions(command: Command): Command {
   return command
-    .option("--connection <file>", "also read connection settings from a file of NAME=value lines")
+    .option("--connection <file>", "read the connection from a file of NAME=value lines, or JSON")
     .option("--namespace <name>", "lock namespace (default: $HOLDFAST_NAMESPACE, or holdfast if unset)");
 }
 
