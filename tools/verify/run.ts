@@ -105,6 +105,8 @@ async function runNode(
 }
 
 function checkConnectionFile(file: string): void {
+  // The checks use none of your locks, and there's no --namespace flag to settle a conflict with.
+  delete env.HOLDFAST_NAMESPACE;
   try {
     loadEnvironment(file);
   } catch (error) {
