@@ -1,3 +1,4 @@
+import { once } from "node:events";
 import { exportJWK, generateKeyPair, SignJWT } from "jose";
 import { afterEach, expect, test, vi } from "vitest";
 import { restDatabase } from "../../packages/cli/doctor/database-client.ts";
@@ -47,17 +48,43 @@ test("P15 the service looks up an API key on a new connection", async () => {
   expect((await send(app, "GET", "/v1/me", { token: key })).status).toBe(200);
 });
 
-test("P15 the service fetches an issuer's keys on a new connection", async () => {
+/** Returns the issuer's public keys, and a function that calls a service with its token and returns the status. */
+async function createIssuer() {
   const { publicKey, privateKey } = await generateKeyPair("ES256");
-  const jwksUrl = await stalledHost(async () => Response.json({ keys: [await exportJWK(publicKey)] }));
   const issuer = { issuer: "login", audience: "locks", algorithms: ["ES256" as const], prefixes: [""] };
   const token = await new SignJWT({ iss: "login", aud: "locks", sub: "ann", scope: "locks:read" })
     .setProtectedHeader({ alg: "ES256" })
-    .setIssuedAt()
     .setExpirationTime("5m")
     .sign(privateKey);
-  const app = lockService({ ...service.options(), jwt: [{ ...issuer, jwksUrl }] });
-  expect((await send(app, "GET", "/v1/me", { token })).status).toBe(200);
+  return {
+    jwks: { keys: [await exportJWK(publicKey)] },
+    callerFor(jwksUrl: string) {
+      const app = lockService({ ...service.options(), jwt: [{ ...issuer, jwksUrl }] });
+      return async () => (await send(app, "GET", "/v1/me", { token })).status;
+    },
+  };
+}
+
+test("P15 the service fetches an issuer's keys on a new connection", async () => {
+  const { jwks, callerFor } = await createIssuer();
+  expect(await callerFor(await stalledHost(() => Response.json(jwks)))()).toBe(200);
+});
+
+test.each([
+  { timeoutCount: 1, status: 200 },
+  { timeoutCount: 2, status: 503 },
+])("after $timeoutCount requests for an issuer's keys time out, the next call gets $status", async (row) => {
+  const { jwks, callerFor } = await createIssuer();
+  let requestCount = 0;
+  const call = callerFor(
+    await stalledHost(async (_, { signal }) => {
+      if (++requestCount > row.timeoutCount) return Response.json(jwks);
+      await once(signal as AbortSignal, "abort");
+      throw signal?.reason;
+    }),
+  );
+  for (let i = 0; i < row.timeoutCount; i++) expect(await call()).toBe(503);
+  expect([await call(), requestCount]).toEqual([row.status, 2]);
 });
 
 test("the service posts an alert on a new connection", async () => {
