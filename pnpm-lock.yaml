@@ -774,7 +774,7 @@ importers:
         version: 2.2.0(hono@5.0.10)
       '@hono/zod-openapi':
         specifier: 1.8.1
-        version: 1.8.1(hono@5.0.10)(zod@4.7.3)
+        version: 1.8.1(hono@5.0.10)(zod@4.7.4)
       '@noble/hashes':
         specifier: 2.5.1
         version: 2.5.1
@@ -845,8 +845,8 @@ importers:
         specifier: 5.1.2
         version: 5.1.2(@edge-runtime/vm@5.0.0)(@opentelemetry/api@1.10.0)(@types/node@26.6.13)(@vitest/coverage-v8@5.1.2)(vite@8.4.6(@types/node@26.6.13)(esbuild@0.28.2)(jiti@2.7.0)(tsx@4.23.18)(yaml@2.9.1))
       zod:
-        specifier: 4.7.3
-        version: 4.7.3
+        specifier: 4.7.4
+        version: 4.7.4
 
   test/runtimes:
     dependencies:
@@ -5821,9 +5821,6 @@ packages:
   zod@4.6.6:
     resolution: {integrity: sha512-4UmzQUF5fxvfcYHlbjBmejU+w+hbDnWFx4aS8kBx7nPBHcO2SqPbpAG8snbdg+Xse4pRefR98hgjFgIMCI/UhA==}
 
-  zod@4.7.3:
-    resolution: {integrity: sha512-N4x3/CJyZ+SUb0j05mCS8dRe/mL6/w+GfKgDUOInZ1SodEziD5XvzyuvjafW3T1zQsOFm0BFiXnY+DzH99U79g==}
-
   zod@4.7.4:
     resolution: {integrity: sha512-Zg2ELt04O4gl2YtJPEsC5je428+/edPpaegUxHdqZ39kj+NrVK3wQVhm10bcAXkr5fRwSLjLrExl6IiUnJnJyA==}
 
@@ -5980,11 +5977,6 @@ snapshots:
   '@algolia/requester-node-http@5.67.0':
     dependencies:
       '@algolia/client-common': 5.67.0
-
-  '@asteasolutions/zod-to-openapi@9.1.0(zod@4.7.3)':
-    dependencies:
-      openapi3-ts: 4.6.2
-      zod: 4.7.3
 
   '@asteasolutions/zod-to-openapi@9.1.0(zod@4.7.4)':
     dependencies:
@@ -6429,14 +6421,6 @@ snapshots:
     dependencies:
       hono: 5.0.10
 
-  '@hono/zod-openapi@1.8.1(hono@5.0.10)(zod@4.7.3)':
-    dependencies:
-      '@asteasolutions/zod-to-openapi': 9.1.0(zod@4.7.3)
-      '@hono/zod-validator': 0.9.4(hono@5.0.10)(zod@4.7.3)
-      hono: 5.0.10
-      openapi3-ts: 4.6.2
-      zod: 4.7.3
-
   '@hono/zod-openapi@1.8.1(hono@5.0.10)(zod@4.7.4)':
     dependencies:
       '@asteasolutions/zod-to-openapi': 9.1.0(zod@4.7.4)
@@ -6444,11 +6428,6 @@ snapshots:
       hono: 5.0.10
       openapi3-ts: 4.6.2
       zod: 4.7.4
-
-  '@hono/zod-validator@0.9.4(hono@5.0.10)(zod@4.7.3)':
-    dependencies:
-      hono: 5.0.10
-      zod: 4.7.3
 
   '@hono/zod-validator@0.9.4(hono@5.0.10)(zod@4.7.4)':
     dependencies:
@@ -10294,8 +10273,6 @@ snapshots:
       '@yuku-toolchain/win32-x64': 0.30.2
 
   zod@4.6.6: {}
-
-  zod@4.7.3: {}
 
   zod@4.7.4: {}
 

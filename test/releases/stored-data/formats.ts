@@ -13,6 +13,7 @@ export const FORMAT_COMMITS = [
   "0b54be75", // Steps, run sources, and replayed admin requests
   "a95ae31f", // `oncePer` runs, steps' deadlines, protected leases, denials, and grouped losses
   "ce00f20b", // A job's `oncePer`, its extra runs, and step lists
+  "d2748f08", // A raised vote's first token, and a rerun's call ID
 ] as const;
 
 export type FormatCommit = (typeof FORMAT_COMMITS)[number];

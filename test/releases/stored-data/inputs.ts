@@ -77,3 +77,6 @@ export const REQUEST_IDS = {
   forceRelease: "request-that-force-releases",
   removeJob: "request-that-removes-a-job",
 } as const;
+
+/** An operator's call that allows an occurrence to run again. */
+export const RERUN = { job: "rerun", occurrence: "a", force: true, id: "call-that-allows-a-rerun" } as const;

@@ -1,5 +1,5 @@
 import { expect, it, vi } from "vitest";
-import { createCron, step } from "../../../packages/sdk/cron/index.ts";
+import { createCron, step, storeCommands } from "../../../packages/sdk/cron/index.ts";
 import { withEventBridge, withQStash } from "../../../packages/sdk/cron/platforms/index.ts";
 import { KEYS, signedRequest } from "../../cron/platforms/qstash/signed-request.ts";
 import { CHARGES, createBilling, remainingCalls } from "../billing-job.ts";
@@ -10,6 +10,7 @@ import {
   LAMBDA_EVENTS,
   lambdaContext,
   NEW_YORK_RUN,
+  RERUN,
   UNNORMALIZED_RUNS,
   UTC_RUN,
 } from "./inputs.ts";
@@ -141,6 +142,19 @@ forEachFixture(
     });
   },
 );
+
+forEachFixture("rerun", "an occurrence that has been rerun", (f) => {
+  it.each([
+    ["doesn't run again if the call that allowed it is resent", RERUN.id, "second"],
+    ["runs again after a new call", "another-call", "third"],
+  ])("%s", async (_, id, result) => {
+    const { job, occurrence } = RERUN;
+    expect(await storeCommands(f.store).reopen?.({ ...RERUN, id }, {})).toBe("reopened");
+    expect(await createCron({ store: f.store }).run({ job, occurrence }, () => "third")).toMatchObject({
+      result,
+    });
+  });
+});
 
 forEachFixture("platformJobs", "platform deliveries", (f) => {
   it("withQStash runs only a new message", async () => {

@@ -87,3 +87,20 @@ forEachFixture("quorum", "a quorum", (f) => {
     expect((await locks.acquire("held")).fence).toBeGreaterThan(f.expected.lease.fence);
   });
 });
+
+forEachFixture("raisedVotes", "a quorum's votes, after a write-back raised them", (f) => {
+  const { lease, raisedFence } = f.expected;
+  const connect = () => storeConnection(quorumStore(f.stores, { restarts: "durable" }), "holdfast").commands;
+
+  it("are extended for the token that they were cast with, but not for a lower one", async () => {
+    const extend = async (fence: number) =>
+      (await connect().extend([{ ...lease, ttlMs: 30_000, fence }], {}))[0];
+    expect(raisedFence).toBeGreaterThan(lease.fence);
+    for (const store of f.stores)
+      expect((await createLocks({ store }).inspect("held")).holders).toMatchObject([{ fence: raisedFence }]);
+    expect(await extend(lease.fence)).toBeGreaterThan(0);
+    // An extension adopts the votes, and adopted votes accept any lower token.
+    await f.reload();
+    expect(await extend(lease.fence - 1)).toBe(0);
+  });
+});

@@ -3,6 +3,7 @@ import { createBilling, decline } from "../../../billing-job.ts";
 import { HELD, HOUR_MS, LATCH } from "../../inputs.ts";
 import type { Build } from "../import-commit.ts";
 import { advance } from "../scenario.ts";
+import { rerunOnce } from "./jobs.ts";
 
 /** Makes every call with this command fail before it reaches the object. */
 type FailCommand = (command: string | undefined) => void;
@@ -60,6 +61,7 @@ async function useJobs(build: Build, store: Store, failCommand: FailCommand): Pr
     createBilling(build.step, decline).job,
   );
   await cron.run({ ...DAILY_RUN, occurrence: "2100-01-01T00:00:00.000Z" }, () => "done");
+  await rerunOnce(build, store);
   await cron.look("flaky", "a");
   await cron.history("report");
   await cron.status();

@@ -1,3 +1,4 @@
+import type { Store } from "../../../../../packages/sdk/core/index.ts";
 import { KEYS, signedRequest } from "../../../../cron/platforms/qstash/signed-request.ts";
 import { createBilling, decline } from "../../../billing-job.ts";
 import {
@@ -7,15 +8,24 @@ import {
   LAMBDA_EVENTS,
   lambdaContext,
   NEW_YORK_RUN,
+  RERUN,
   UNNORMALIZED_RUNS,
   UTC_RUN,
 } from "../../inputs.ts";
+import type { Build } from "../import-commit.ts";
 import { advance, type Scenarios } from "../scenario.ts";
 
 /** More runs than `cron.status` reads. */
 const FAILURE_COUNT = 13;
 
 const fail = () => Promise.reject(new Error("no network"));
+
+export async function rerunOnce(build: Build, store: Store): Promise<void> {
+  const [cron, { job, occurrence }] = [build.createCron({ store }), RERUN];
+  await cron.run({ job, occurrence }, () => "first");
+  await build.storeCommands(store).reopen?.(RERUN, {});
+  await cron.run({ job, occurrence }, () => "second");
+}
 
 export const JOB_SCENARIOS = {
   jobs: {
@@ -73,6 +83,11 @@ export const JOB_SCENARIOS = {
       await advance(27 * HOUR_MS);
       await cron.run({ job: UTC_RUN.job, occurrence: "extra run: test" }, () => "extra");
     },
+  },
+
+  rerun: {
+    since: "d2748f08",
+    record: ({ build, store }) => rerunOnce(build, store),
   },
 
   platformJobs: {

@@ -1,5 +1,19 @@
-import { HELD, LATCH, MINUTE_MS } from "../../inputs.ts";
+import { UNQUEUED_TERMS } from "../../../../../packages/sdk/core/commands/acquire-attempt-fields.ts";
+import type { Store } from "../../../../../packages/sdk/core/index.ts";
+import { CHOSEN_CLAIM, HELD, LATCH, MINUTE_MS } from "../../inputs.ts";
 import { advance, type Scenarios, serialize } from "../scenario.ts";
+
+function slowVotes(node: Store, requestMs: number, replyMs: number): Store {
+  return {
+    async run(script, ...args) {
+      if (script.name !== "vote") return node.run(script, ...args);
+      await advance(requestMs);
+      const reply = await node.run(script, ...args);
+      await advance(replyMs);
+      return reply;
+    },
+  };
+}
 
 export const LOCK_SCENARIOS = {
   mutexes: {
@@ -46,6 +60,36 @@ export const LOCK_SCENARIOS = {
       await build.foundQuorum(stores);
       const locks = build.createLocks({ store: build.quorumStore(stores) });
       return { lease: serialize(await locks.acquire("held", { ttlMs: 30_000, renew: false })) };
+    },
+  },
+
+  raisedVotes: {
+    since: "d2748f08",
+    serverCount: 3,
+    async record({ build, stores }) {
+      await build.foundQuorum(stores);
+      const claim = { attempt: CHOSEN_CLAIM.attemptId, owner: CHOSEN_CLAIM.owner };
+      async function acquireOver(nodes: Store[]) {
+        const { commands } = build.storeConnection(
+          build.quorumStore(nodes, { nodeTimeoutMs: 5000 }),
+          "holdfast",
+        );
+        const reply = await commands.acquireAll(["held"], claim, { ...UNQUEUED_TERMS, ttlMs: 30_000 }, {});
+        if (reply.status !== "granted") throw new Error(JSON.stringify(reply));
+        return { name: "held", ...claim, owner: reply.owner ?? "", fence: reply.fences[0] ?? 0 };
+      }
+      const [first, second, third] = stores as [Store, Store, Store];
+      const firstRequest = acquireOver([first, slowVotes(second, 0, 400), slowVotes(third, 300, 0)]);
+      await advance(50);
+      // After this, the third node casts its late vote with a higher token, which the first request writes back.
+      await build
+        .createLocks({ store: build.quorumStore(stores) })
+        .acquire("other", { ttlMs: 30_000, renew: false });
+      // The retry has returned the lower token by then.
+      const lease = await acquireOver([first, second, slowVotes(third, 400, 0)]);
+      const { fence: raisedFence } = await firstRequest;
+      await advance(1000);
+      return { lease, raisedFence };
     },
   },
 } satisfies Scenarios;
