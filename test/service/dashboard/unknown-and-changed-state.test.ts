@@ -1,5 +1,5 @@
 import { expect } from "vitest";
-import { quickTest as test, WAIT_OPTIONS } from "./browser-and-worker-fixture.ts";
+import { OPERATOR_KEY, quickTest as test, WAIT_OPTIONS } from "./browser-and-worker-fixture.ts";
 
 // Screens must not claim what they couldn't check, or keep a claim that has stopped being true.
 
@@ -33,8 +33,70 @@ test("a quorum's lock can be opened by name and released while the main database
     "0 lost",
   );
   await page.getByRole("button", { name: "Force release…" }).click();
+  await page.getByRole("dialog").getByText("this release may not be recorded").waitFor();
+  expect(await page.getByRole("dialog").textContent()).not.toContain("stored in the audit log");
+  await visit.checkView("force-release-in-outage");
   await page.getByRole("dialog").getByRole("button", { name: "Force release" }).click();
   await page.getByText("Lock released.").waitFor(OUTAGE_WAIT_OPTIONS);
+});
+
+const OTHER_KEY_HINT = "you can still open a lock with the operator key";
+
+test("an API key's user is told which credentials open a quorum's lock while the main database is down", async ({
+  scene,
+  visit,
+  page,
+}) => {
+  await using quorum = await scene.startQuorumService({ isFirstNodeMain: true });
+  const settings = { label: "on call", prefixes: [""], scopes: ["locks:read", "locks:admin"] };
+  const { key } = (await quorum.call("POST", "/v1/keys", settings)).json;
+  await visit.signIn({ key, at: quorum.url });
+  await page.getByRole("heading", { name: "Locks" }).waitFor();
+  await quorum.nodes[0].close();
+  // The service caches a key for 30 seconds.
+  const readStatus = async () => (await quorum.call("GET", "/v1/me", undefined, key)).status;
+  await expect.poll(readStatus, { timeout: 60_000, interval: 500 }).toBe(503);
+  expect((await quorum.call("POST", "/v1/locks/q4/acquire", { ttlMs: 60_000, waitMs: 0 })).status).toBe(200);
+
+  const hint = page.getByText(OTHER_KEY_HINT);
+  await visit.goto("#/locks/q4");
+  await hint.waitFor(OUTAGE_WAIT_OPTIONS);
+  await visit.checkView("api-key-in-outage");
+  await page.reload();
+  await page.getByText("Waiting for the lock service").waitFor(OUTAGE_WAIT_OPTIONS);
+  await hint.waitFor();
+  await visit.checkView("api-key-in-outage-reloaded");
+
+  for (const otherKey of [OPERATOR_KEY, await scene.signToken(new Date(Date.now() + 600_000))]) {
+    await page.getByRole("button", { name: "Sign out" }).click();
+    await visit.signIn({ key: otherKey, at: `${quorum.url}/#/locks/q4` });
+    await page.getByRole("heading", { name: "Holder" }).waitFor(OUTAGE_WAIT_OPTIONS);
+    expect(await hint.count()).toBe(0);
+  }
+});
+
+test("an outage suggests no other credentials if the lock isn't on a quorum, or the user has no API key", async ({
+  scene,
+  visit,
+  page,
+}) => {
+  const json = { code: "unavailable", detail: "It's down.", status: 503 };
+  const fail = (url: string) => page.route(url, (route) => route.fulfill({ status: 503, json }));
+  async function expectErrorWithoutHint() {
+    await page.getByText(json.detail).waitFor(OUTAGE_WAIT_OPTIONS);
+    expect(await page.getByText(OTHER_KEY_HINT).count()).toBe(0);
+  }
+  await visit.signIn({ key: (await scene.createKey("locks:read")).key, at: "/#/locks/single" });
+  await page.getByText("No holder.").waitFor();
+  await fail("**/v1/locks/single");
+  await expectErrorWithoutHint();
+
+  await page.getByRole("button", { name: "Sign out" }).click();
+  await visit.signIn({ key: await scene.signToken(new Date(Date.now() + 600_000)), at: "/#/locks/single" });
+  await expectErrorWithoutHint();
+  await fail("**/v1/me");
+  await page.reload();
+  await expectErrorWithoutHint();
 });
 
 test("a lock's page says that it has no history only once the history has loaded", async ({

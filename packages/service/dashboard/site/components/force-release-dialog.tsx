@@ -134,10 +134,16 @@ export function ForceReleaseDialog({ session, lock, holder, onClose, onReleased 
       )}
       <label>
         <span>
-          Reason <span class="muted">(stored in the audit log)</span>
+          Reason <span class="muted">(for the audit log)</span>
         </span>
         <textarea name="reason" maxLength={200} rows={2} />
       </label>
+      {shownLock.nodes && (
+        <p class="muted small">
+          If the service's main database is down, this release may not be recorded, and the lock's history may
+          later say that the lease expired.
+        </p>
+      )}
     </FormDialog>
   );
 }

@@ -10,6 +10,11 @@ export const TENANT_PATTERN = "[a-z0-9](?:[a-z0-9\\-]{0,30}[a-z0-9])?";
 const STORAGE_KEY = "holdfast.session";
 const MAX_RETRY_DELAY_MS = 10_000;
 
+/** Conditional, because a page that can't use its key can't ask how the service is configured. */
+export const API_KEY_OUTAGE_HINT =
+  "API keys need the main database. If this service has a quorum and only the main database is down, you can still " +
+  "open a lock with the operator key, or with a JWT if the service accepts JWTs.";
+
 export interface Session {
   readonly api: Api;
   readonly me: Me;
@@ -48,6 +53,9 @@ async function createSession(credentials: Credentials): Promise<Session> {
   const me = await api.get<Me>("/v1/me").catch((error: ApiError) => {
     error.message =
       SIGN_IN_ERROR_MESSAGES[error.status] ?? SIGN_IN_ERROR_MESSAGES[error.code] ?? error.message;
+    // The operator key needs no lookup, and a JWT, which has dots, can fail like this only because of its issuer.
+    if (error.code === "unavailable" && !credentials.key.includes("."))
+      error.message += ` ${API_KEY_OUTAGE_HINT}`;
     throw error;
   });
   return {

@@ -17,7 +17,7 @@ import { DetailItem, EmptyState, PageTitle, QueryResult } from "../components/ui
 import { SafeText } from "../components/untrusted-text.tsx";
 import { watchLockEvents } from "../state/lock-event-stream.ts";
 import { useQuery } from "../state/poller.ts";
-import type { Session } from "../state/session.ts";
+import { API_KEY_OUTAGE_HINT, type Session } from "../state/session.ts";
 import { linkToLockList } from "../state/url-hash-router.ts";
 
 type Holder = InspectionBody["holders"][number];
@@ -68,6 +68,10 @@ export function LockView({ session, name }: { session: Session; name: string }) 
   const lock = inspectionQuery.data.value;
   const { message, freeLock } = forceReleaseResult.value;
   const isMessageOutdated = freeLock !== undefined && (lock?.held || lock?.lastFence !== freeLock.lastFence);
+  const mayNeedOtherKey =
+    session.me.via === "key" &&
+    inspectionQuery.error.value?.code === "unavailable" &&
+    (lock === null || lock.nodes !== undefined);
   return (
     <>
       <nav aria-label="Back">
@@ -92,6 +96,11 @@ export function LockView({ session, name }: { session: Session; name: string }) 
       <p class="said" role="status">
         {isMessageOutdated ? "" : message}
       </p>
+      {mayNeedOtherKey && (
+        <p class="notice" data-tone="warn">
+          {API_KEY_OUTAGE_HINT}
+        </p>
+      )}
       <QueryResult from={inspectionQuery}>
         {(lock) => (
           <>
