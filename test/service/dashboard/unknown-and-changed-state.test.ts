@@ -133,7 +133,7 @@ test("a monthly job shows one succeeded occurrence if it failed before and after
   await page.getByRole("button", { name: "Run again" }).click();
   const shownCall = await page.getByRole("dialog").locator("pre").textContent();
   await page.getByRole("button", { name: "Allow rerun" }).click();
-  await page.getByText("will run again on its next delivery").waitFor();
+  await page.getByText("is allowed to run again").waitFor();
   await new Function("cron", "work", "env", `return (async () => { ${shownCall} })()`)(cron, () => {});
 
   await page.reload();

@@ -70,7 +70,7 @@ test.for(WIDTHS)(
     await visit.goto("#/jobs/report");
     const slots = page.getByRole("group", { name: /^Runs by hours/ });
     await slots
-      .getByRole("button", { name: /: 1 succeeded$/ })
+      .getByRole("button", { name: /: 1 attempt succeeded$/ })
       .last()
       .waitFor();
     expect(await slots.getByRole("button", { name: /: 1 missed$/ }).count()).toBeGreaterThan(40);
@@ -154,7 +154,7 @@ test("an operator can allow a successful job to run again from the job's page", 
     .getByText('await cron.run({ job: "bad-data", occurrence: "1" }, (run) => work(env, run));')
     .waitFor();
   await page.getByRole("button", { name: "Allow rerun" }).click();
-  await page.getByText("will run again on its next delivery").waitFor();
+  await page.getByText("is allowed to run again").waitFor();
   expect((await deliver()).outcome).toBe("ran");
 });
 
@@ -177,7 +177,7 @@ test("an operator can allow failed jobs to run again, in bulk or from a job's pa
   const dialog = page.getByRole("dialog");
   await dialog.getByLabel("many:b").uncheck();
   await dialog.getByRole("button", { name: "Allow reruns" }).click();
-  await expect.poll(() => dialog.getByText("will run again").count(), WAIT_OPTIONS).toBe(2);
+  await expect.poll(() => dialog.getByText("is allowed to run again").count(), WAIT_OPTIONS).toBe(2);
   const outcomes = await Promise.all(names.map(async (name) => (await deliver(name, () => {})).outcome));
   expect(outcomes).toEqual(["ran", "gave-up", "ran"]);
 
@@ -185,6 +185,6 @@ test("an operator can allow failed jobs to run again, in bulk or from a job's pa
   await visit.goto("#/jobs/many%3Ab");
   await page.getByRole("button", { name: "Run again" }).first().click();
   await page.getByRole("button", { name: "Allow rerun" }).click();
-  await page.getByText("will run again on its next delivery").waitFor();
+  await page.getByText("is allowed to run again").waitFor();
   expect((await deliver("many:b", () => {})).outcome).toBe("ran");
 });

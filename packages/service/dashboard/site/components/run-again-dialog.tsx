@@ -12,10 +12,10 @@ import { SafeText } from "./untrusted-text.tsx";
 const RERUN_RESULT_MESSAGES: Readonly<
   Record<RunManyAgainAnswer["runs"][number]["state"] | "unchanged", string>
 > = {
-  reopened: "will run again on its next delivery",
+  reopened: "is allowed to run again",
   succeeded: "has since succeeded, so nothing was changed",
   running: "is running, so nothing was changed",
-  unknown: "is no longer stored, so its next delivery will run it anyway",
+  unknown: "is no longer stored, so there was nothing to reset",
   unchanged: "was not changed",
 };
 
@@ -46,6 +46,8 @@ export function RunAgainDialog({ session, runs: initialRuns, onClose }: RunAgain
     rerunResults.value = results;
   };
   const hasRerunResults = rerunResults.value !== null;
+  const needsRun =
+    rerunResults.value?.some(({ state }) => state === "reopened" || state === "unknown") ?? true;
   const findResult = ({ job, occurrence }: Run) =>
     rerunResults.value?.find((result) => result.job === job && result.occurrence === occurrence);
   const setSelected = (run: Run, isSelected: boolean) => {
@@ -69,7 +71,7 @@ export function RunAgainDialog({ session, runs: initialRuns, onClose }: RunAgain
       send={submit}
       onClose={onClose}
     >
-      <ul class="scroll again" role={hasRerunResults ? "status" : undefined}>
+      <ul class="scroll again" aria-live={hasRerunResults ? "polite" : undefined}>
         {runs.map((run) => (
           <li key={run.id}>
             <label class="check">
@@ -100,8 +102,11 @@ export function RunAgainDialog({ session, runs: initialRuns, onClose }: RunAgain
           ones are skipped while their results are stored. To repeat them, start a run with a new occurrence.
         </p>
       )}
-      {!hasRerunResults && (
-        <p>This doesn't start a run. It resets the attempt count so the job can run on its next delivery.</p>
+      {needsRun && (
+        <p>
+          Allowing a rerun resets the attempt count, but doesn't start a run. A scheduler normally won't send
+          an occurrence again once a later one is due, so run it yourself as shown below.
+        </p>
       )}
       {listRunInstructions([...selectedRuns.value]).map((instructions) => (
         <RunInstructionsBlock instructions={instructions} key={instructions.advice} />

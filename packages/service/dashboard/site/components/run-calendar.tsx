@@ -7,6 +7,7 @@ import {
   type CalendarUnit,
   formatSlotTime,
 } from "../state/run-calendar-grid.ts";
+import { pluralize } from "./formatters.ts";
 import { RUN_ICONS, StatusIcon } from "./status-icons.tsx";
 
 interface RunCalendarProps {
@@ -93,7 +94,11 @@ function describeSlot({ from, runs }: CalendarSlot, unit: CalendarUnit): string 
   const stateCounts = Object.keys(RUN_ICONS)
     .map((state) => [runs.filter((run) => run.state === state).length, state] as const)
     .filter(([count]) => count > 0)
-    .map(([count, state]) => `${count} ${state}`);
+    .map(([count, state]) =>
+      state === "skipped" || state === "missed"
+        ? `${count} ${state}`
+        : `${pluralize(count, "attempt")} ${state}`,
+    );
   return `${formatSlotTime(unit, from)}: ${stateCounts.join(", ")}`;
 }
 
