@@ -39,7 +39,7 @@ export type Outcome<T> = OccurrenceIdentity &
          */
         readonly lateMs?: number;
       }
-    | /** `running`: this occurrence is running elsewhere. `overlap`: another one is running. `too-soon`: see `lockAtLeastForMs`. */ {
+    | /** `running`: this occurrence is running elsewhere or, with `oncePer`, failed while this call waited. `overlap`: another one is running. `too-soon`: see `lockAtLeastForMs`. */ {
         readonly outcome: "skipped";
         readonly why: "running" | "overlap" | "too-soon";
         /**
