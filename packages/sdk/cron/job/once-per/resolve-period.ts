@@ -7,6 +7,7 @@ import { localDate, periodOf } from "../../schedule/periods.ts";
 import type { JobPeriods, PastRun } from "../../status/period-runs.ts";
 import type { DeliveryOrigin } from "../delivery-origin.ts";
 import { hasTimeZone, type IdentifiedDelivery, identifyByArrival } from "../identify-occurrence.ts";
+import { unknownOccurrenceError } from "../reopen-occurrence.ts";
 import type { CronRunOptions } from "../run-options.ts";
 import {
   earlierScheduleError,
@@ -26,6 +27,7 @@ import {
 //
 //   The period has       The delivery                                                Result
 //   anything             has a date as its occurrence, which isn't recorded          invalid-argument
+//   anything             has oncePer, and forces an ID that isn't recorded           invalid-argument
 //   anything             forces a named, unrecorded `other-time` in a later period   invalid-argument
 //   runs                 forces one of them                                          joins that run
 //   unclear runs         is for one of them                                          joins that run
@@ -49,6 +51,8 @@ export interface PeriodRequest extends JobTask, DueTime {
   /** Whether the caller passed the occurrence, as an operator who chose it does. */
   readonly isExplicit: boolean;
   readonly force: boolean;
+  /** Set if a call with `oncePer` has an ID instead of a time. */
+  readonly hasId?: boolean;
 }
 
 export interface ResolvedPeriod {
@@ -66,6 +70,8 @@ export function resolvePeriod(periods: JobPeriods, request: PeriodRequest): Reso
   // A retry of a recorded run keeps its period, even if the schedule has changed since.
   const ownRun = pastRuns.find(({ occurrence }) => occurrence === request.occurrence);
   if (!ownRun) rejectDate(periods, request.occurrence);
+  // A new ID counts for the current period, so forcing a typo or an old message's ID would repeat that period.
+  if (!ownRun && force && request.hasId) throw unknownOccurrenceError(request);
   const date = ownRun?.date ?? localDate(dueAt, schedule.timeZone);
   const period = periodOf(oncePer, date);
   const forcesOtherTime = force && isExplicit && !ownRun && recovery === "other-time";
