@@ -1,8 +1,15 @@
 import { afterEach, describe, expect, it, vi } from "vitest";
 import { createLocks, restStore } from "../../../packages/sdk/core/index.ts";
-import { type Cron, createCron, createCronOver, storeCommands } from "../../../packages/sdk/cron/index.ts";
+import {
+  type Cron,
+  type CronEvent,
+  createCron,
+  createCronOver,
+  storeCommands,
+} from "../../../packages/sdk/cron/index.ts";
 import { DAY_MS, HOUR_MS } from "../../../packages/sdk/runs/limits-and-validation.ts";
 import { memoryStore } from "../../../packages/sdk/stores/memory/index.ts";
+import { gate } from "../../support/event-order.ts";
 import { onEveryEngine, TOKEN } from "../../support/fixture.ts";
 import { cronClient, startRun } from "../client-helpers.ts";
 import { createBilling } from "./billing.ts";
@@ -160,6 +167,45 @@ onEveryEngine("oncePer", (f) => {
         expect(await readJob(cron, job)).toMatchObject({ schedule: "0 2 * * *", timeZone: "UTC" }),
       );
     });
+
+    it.each([
+      ["a time", () => deliveryAt("", 6).occurrence],
+      ["an ID", () => "by hand"],
+    ])("doesn't keep the due delivery from running while it's being refused for %s", async (_, name) => {
+      const { job, store, cron, work } = setUp();
+      await cron.run(deliveryAt(job, 2, 2), () => {});
+      const { whenRunning: _whenRunning, ...due } = deliveryAt(job, 2);
+      let outcome: Promise<unknown> | undefined;
+      // The first request starts the attempt.
+      const run: typeof store.run = async (...args) => {
+        const reply = await store.run(...args);
+        if (outcome) return reply;
+        const contended = gate();
+        const onEvent = ({ type }: CronEvent) => void (type === "contended" && contended.open());
+        outcome = createCron({ store, onEvent })
+          .run(due, work)
+          .catch((error: unknown) => error);
+        await Promise.race([outcome, contended.opened]);
+        return reply;
+      };
+      const manual = createCron({ store: { ...store, run } }).run({ job, occurrence: name() }, work);
+      await expect(manual).rejects.toMatchObject({ code: "refused" });
+      expect(await outcome).toMatchObject({ outcome: "ran", occurrence: due.occurrence.toISOString() });
+      expect(work).toHaveBeenCalledOnce();
+    });
+
+    it.each([2, 6])(
+      "keeps a delivery for hour %i from repeating the due time that it's running",
+      async (hour) => {
+        const { job, cron, work } = setUp();
+        await cron.run(deliveryAt(job, 2, 2), () => {});
+        const manual = await startRun(cron, { job, occurrence: deliveryAt(job, 2).occurrence });
+        const outcome = await cron.run({ ...deliveryAt(job, hour), whenRunning: "skip" }, work);
+        expect(outcome).toMatchObject({ why: "running" });
+        manual.end();
+        await manual.outcome;
+      },
+    );
 
     it("runs a success that an operator reopened", async () => {
       const { job, store, cron, work } = setUp();

@@ -1,8 +1,8 @@
 import type { PeriodCheck } from "../../../runs/attempt/task-plan.ts";
-import type { JobHistory } from "../../../runs/commands/task-commands.ts";
+import type { JobHistory, RunRecord } from "../../../runs/commands/task-commands.ts";
 import { parseStoredSchedule } from "../../schedule/parse-schedule.ts";
 import { hasStarted } from "../../status/lateness-rules.ts";
-import { assignPeriods, type PastRun } from "../../status/period-runs.ts";
+import { assignPeriods, type PastRun, recordedDate } from "../../status/period-runs.ts";
 import type { ParsedRunOptions } from "../parse-run-options.ts";
 import { omittedOncePerError } from "./period-refusals.ts";
 import { findDueTime, resolvePeriod } from "./resolve-period.ts";
@@ -42,4 +42,16 @@ export function checkOmittedOncePer(
   });
   if (resolved.occurrence.id === occurrence) return undefined;
   throw omittedOncePerError({ job, oncePer, date: resolved.date }, occurrence, resolved.occurrence.id);
+}
+
+/**
+ * Leaves out a start that `checkOmittedOncePer` may be about to refuse, so that it doesn't pass for the period's run. If
+ * that start stays, the caller's own start reports it as the previous run, which holds only for the latest one.
+ */
+export function withoutDoubtfulStart(history: JobHistory): readonly RunRecord[] {
+  const latest = history.runs.find(hasStarted);
+  if (!history.oncePer || latest?.state !== "running" || recordedDate(latest)) return history.runs;
+  const { scheduledAt } = latest;
+  const isDue = scheduledAt !== null && parseStoredSchedule(history)?.atOrBefore(scheduledAt) === scheduledAt;
+  return isDue ? history.runs : history.runs.filter((run) => run !== latest);
 }
