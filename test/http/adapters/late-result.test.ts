@@ -1,6 +1,8 @@
+import { createRequire } from "node:module";
 import { Readable } from "node:stream";
 import { pipeline } from "node:stream/promises";
 import { setImmediate as nextTurn, setTimeout as sleep } from "node:timers/promises";
+import { promisify } from "node:util";
 import { getRequestListener } from "@hono/node-server";
 import express, { type RequestHandler } from "express";
 import { type FastifyReply, fastify, type RouteHandlerMethod } from "fastify";
@@ -174,6 +176,34 @@ it.each<[string, (response: express.Response) => unknown]>([
     return listen(express().set("env", "test").use(express.json(), route));
   }, "409 answer-not-kept"),
 );
+
+describe.each<[string, typeof express, readonly string[]]>([
+  ["5", express, ["sendFile", "download"]],
+  ["4", createRequire(import.meta.url)("express-4"), ["sendFile", "download", "sendfile"]],
+])("an Express %s handler that answers a failed transfer with a 500", (_, createApp, methods) => {
+  const sendsFileWith = (method: string) => (work: Work) => {
+    const handler: RequestHandler = async (_, response) => {
+      const send = promisify(Reflect.get(response.status(await work()), method));
+      await send.call(response, import.meta.filename).catch(() => response.status(500).end());
+    };
+    return listen(createApp().use(createApp.json(), idempotent(handler, options())));
+  };
+
+  it.each(methods)("isn't rerun if it succeeds late and calls %s()", (method) =>
+    expectRetry(sendsFileWith(method), "409 answer-not-kept"),
+  );
+});
+
+it("reruns an Express handler that fails late and sends an error page with sendFile()", () => {
+  const start = (work: Work) => {
+    const handler: RequestHandler = async (_, response) => {
+      if (response.status(await work()).statusCode === 500) response.sendFile(import.meta.filename);
+      else response.send("paid");
+    };
+    return listen(express().use(express.json(), idempotent(handler, options())));
+  };
+  return expectRetry(start, "201 paid", () => 500);
+});
 
 // `app.request()` never consumes the timeout's response, so it hides the errors that a sent one causes.
 describe("Hono on Node", () => {
