@@ -3,8 +3,19 @@ import { restStore } from "../../../../packages/sdk/core/index.ts";
 import { storeCommands } from "../../../../packages/sdk/cron/index.ts";
 import { onRealEngine, TOKEN } from "../../../support/fixture.ts";
 import { currentVersion, type PackageVersion, release } from "../../../support/mixed-versions.ts";
-import { beginRequest, JOB_COMMANDS, TASK_COMMANDS, taskFactories } from "./commands-to-interrupt.ts";
-import { expectConsistentState, expectRetryCompletes, nameOf } from "./interruption-checks.ts";
+import {
+  beginRequest,
+  JOB_COMMANDS,
+  REOPEN_COMMANDS,
+  TASK_COMMANDS,
+  taskFactories,
+} from "./commands-to-interrupt.ts";
+import {
+  expectConsistentState,
+  expectOneRerun,
+  expectRetryCompletes,
+  nameOf,
+} from "./interruption-checks.ts";
 
 // Some tests stop a script at twenty points, and send a dozen requests after each.
 vi.setConfig({ testTimeout: 60_000 });
@@ -14,7 +25,7 @@ onRealEngine("a cron or once script interrupted at any command", (f) => {
   const callers = () => ({ stopped: client(), later: client() });
   const { newJob, newKey } = taskFactories(f);
 
-  it.each(JOB_COMMANDS)(
+  it.each([...JOB_COMMANDS, ...REOPEN_COMMANDS])(
     "$what: a retry gives the same reply and stored state as an uninterrupted script (job)",
     (given) => expectRetryCompletes(f, client(), given, newJob),
   );
@@ -29,6 +40,10 @@ onRealEngine("a cron or once script interrupted at any command", (f) => {
   it.each(TASK_COMMANDS)(
     "$what: the next caller finds consistent state if the client dies without retrying (once)",
     (given) => expectConsistentState(f, callers(), given, newKey),
+  );
+  it.each(REOPEN_COMMANDS)(
+    "$what: the occurrence reruns once if a delivery comes before the retry",
+    (given) => expectOneRerun(f, client(), given, newJob),
   );
 
   it("an oversized job history is trimmed to 200 runs over multiple deliveries", async () => {

@@ -1,3 +1,5 @@
+import type { Script } from "../../../../packages/sdk/core/index.ts";
+import { reopenScript } from "../../../../packages/sdk/cron/commands/scripts.generated.ts";
 import type { BeginAsk, CronCommands, FinishAsk, Task } from "../../../../packages/sdk/cron/index.ts";
 import type { Fixture } from "../../../support/fixture.ts";
 
@@ -53,6 +55,8 @@ export interface StoppedCommand {
   readonly what: string;
   readonly before?: (commands: CronCommands, task: Task) => Promise<unknown>;
   readonly command: (commands: CronCommands, task: Task) => Promise<unknown>;
+  /** The script to stop. Default: the command's first. */
+  readonly script?: Script;
   /** Another occurrence prevents the task from starting. */
   readonly heldByOther?: boolean;
   /** The run is missing from the history because its start was lost. */
@@ -150,3 +154,13 @@ export const JOB_COMMANDS: readonly StoppedCommand[] = [
     heldByOther: true,
   },
 ];
+
+const reopen: StoppedCommand["command"] = async (commands, task) =>
+  "job" in task && commands.reopen?.({ ...task, force: true, id: "rerun" }, {});
+
+export const REOPEN_COMMANDS: readonly StoppedCommand[] = [
+  { what: "reopening a success", before: sequence(begin(10), finish(10, "succeeded")) },
+  { what: "reopening a failure", before: sequence(begin(10), finish(10, "failed")) },
+  // The attempt is past its deadline as soon as it starts.
+  { what: "reopening a crashed attempt", before: begin(10, { lockAtMostForMs: 0 }) },
+].map((given) => ({ ...given, command: reopen, script: reopenScript }));

@@ -1,5 +1,6 @@
 import { expect } from "vitest";
 import type { CronCommands, Task } from "../../../../packages/sdk/cron/index.ts";
+import { runsScript } from "../../../cron/client-helpers.ts";
 import type { Fixture } from "../../../support/fixture.ts";
 import { beginRequest, finishRequest, OCCURRENCE, type StoppedCommand } from "./commands-to-interrupt.ts";
 
@@ -14,7 +15,7 @@ export type TaskFactory = () => Task;
 async function forEachStopPoint(
   f: Fixture,
   commands: CronCommands,
-  { before, command }: StoppedCommand,
+  { before, command, script }: StoppedCommand,
   newTask: TaskFactory,
   afterStop: (task: Task, afterCalls: number) => Promise<void>,
 ): Promise<void> {
@@ -24,7 +25,8 @@ async function forEachStopPoint(
     f.gateway.faults.inject({
       action: "stop-script",
       afterCalls,
-      when: ({ commands: [script] }) => script?.some((arg) => arg.includes(`${nameOf(task)}}`)) ?? false,
+      when: ({ commands: [args = []] }) =>
+        args.some((arg) => arg.includes(`${nameOf(task)}}`)) && (!script || runsScript(script)([args], 0)),
     });
     const outcome = await command(commands, task).catch((error: Error) => error);
     if (!f.gateway.faults.lastScript?.stopped) {
@@ -105,6 +107,31 @@ export async function expectConsistentState(
     ).toEqual([]);
     const history = await later.history({ job: task.job, limit: 50 }, {});
     expect(history.lastSucceededAt, label).toBeGreaterThan(0);
+  });
+}
+
+/** Checks that a rerun request gives one run, whether its retry comes before or after the next delivery. */
+export async function expectOneRerun(
+  f: Fixture,
+  commands: CronCommands,
+  testCase: StoppedCommand,
+  newTask: TaskFactory,
+): Promise<void> {
+  await forEachStopPoint(f, commands, testCase, newTask, async (task, afterCalls) => {
+    const label = `after ${afterCalls} calls`;
+    await expectKeysHaveTtl(f, task, label);
+    // With one attempt allowed, only a reopened occurrence can start.
+    async function deliver(fence: number): Promise<boolean> {
+      const { state } = await commands.begin(beginRequest(task, fence, { attempts: 1 }), {});
+      if (state === "began") await commands.finish(finishRequest(task, fence, "succeeded"), {});
+      return state === "began";
+    }
+    const hasRunEarly = await deliver(LATER_FENCE);
+    expect(await testCase.command(commands, task), label).toBe("reopened");
+    expect(await deliver(2 * LATER_FENCE), label).toBe(!hasRunEarly);
+    expect(await testCase.command(commands, task), label).toBe("reopened");
+    expect(await deliver(3 * LATER_FENCE), label).toBe(false);
+    expect(await runStatesOf(commands, task), label).not.toContain("running");
   });
 }
 
