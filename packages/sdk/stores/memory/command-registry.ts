@@ -78,7 +78,7 @@ export const COMMANDS = {
     task: Task,
     force: boolean,
     lostAttemptIds: readonly string[],
-    id?: string,
+    id: string,
   ) =>
     readWithRunningAttempts(context, lostAttemptIds, (isAttemptOver) =>
       reopen(context, task, force, isAttemptOver, id),

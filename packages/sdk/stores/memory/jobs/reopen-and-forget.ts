@@ -12,12 +12,12 @@ export function reopen(
   taskId: Task,
   force: boolean,
   isAttemptOver: AttemptEndedCheck,
-  id?: string,
+  id: string,
 ): Reopened {
   const task = findTask(context, taskId);
   if (!task) return "unknown";
-  // A resent request must not reopen the rerun that its first copy allowed. Older Workers send no ID.
-  if (id !== undefined && task.forgottenBy.includes(id)) return "reopened";
+  // A resent request must not reopen the rerun that its first copy allowed.
+  if (task.forgottenBy.includes(id)) return "reopened";
   if (task.state === "succeeded" && !force) return "succeeded";
   if (task.state === "running") {
     if (!isAttemptOver(task)) return "running";
@@ -26,7 +26,7 @@ export function reopen(
   // If the task succeeded, increment the round so that a duplicate report of that success can't mark it as succeeded
   // again. Otherwise, keep the round so that the latest attempt can still report a success.
   if (task.state === "succeeded") task.latest = { ...task.latest, round: task.latest.round + 1 };
-  if (id !== undefined) task.forgottenBy = [id, ...task.forgottenBy].slice(0, MAX_TRACKED_CALLS);
+  task.forgottenBy = [id, ...task.forgottenBy].slice(0, MAX_TRACKED_CALLS);
   task.wasInterrupted ||= task.state === "running" || task.state === "abandoned";
   Object.assign(task, { state: "idle", attempts: 0, result: null });
   return "reopened";
