@@ -135,13 +135,27 @@ onEveryEngine("oncePer deliveries that wait for another occurrence", (f) => {
       expect(work).toHaveBeenCalledTimes(3);
     });
 
-    it("take over if a duplicate's client closes during its backoff", async () => {
-      const [{ queue, connect }, failed] = [start(), gate()];
+    it("take over if a duplicate's client closes during its backoff, whatever earlier calls tried", async () => {
+      const [{ cron, at, due, queue, connect }, failed] = [start(), gate()];
+      for (const options of [at(3), due, due]) await cron.run(options, throwing("mail is down"));
       const client = connect({ onEvent: ({ type }) => void (type === "run-ended" && failed.open()) });
       const closed = failed.opened.then(() => client.close());
       const options = { backoff: { firstMs: 50_000 } };
       expect(await queue(failsOnce(), [{ ...options, client }, options])).toEqual(["failed", "ran"]);
       await closed;
+    });
+
+    it("take over if a duplicate's own signal stops its run", async () => {
+      const [{ job, cron, queue }, shutdown] = [start(), new AbortController()];
+      const work = ({ signal }: Run) => {
+        shutdown.abort();
+        signal.throwIfAborted();
+      };
+      expect(await queue(work, [{ signal: shutdown.signal }, {}])).toEqual(["failed", "ran"]);
+      expect((await cron.history(job)).slice(0, 2)).toMatchObject([
+        { state: "succeeded" },
+        { state: "abandoned" },
+      ]);
     });
 
     it("take over if close() aborts a duplicate's run", async () => {
