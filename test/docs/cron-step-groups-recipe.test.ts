@@ -19,8 +19,9 @@ onEveryEngine("the cron guide's groups of steps, on a store without pages", (f) 
     job: string,
     charge: (tenant: string, key: string) => unknown,
     maxRequests = Number.POSITIVE_INFINITY,
+    tenants = TENANTS,
   ) {
-    const { billTenants } = await sample({ modules: {}, globals: { listTenants: () => TENANTS, charge } });
+    const { billTenants } = await sample({ modules: {}, globals: { listTenants: () => tenants, charge } });
     const cutOff = Promise.withResolvers<undefined>();
     let requestCount = 0;
     const limitedFetch: typeof fetch = (...request) => {
@@ -46,21 +47,23 @@ onEveryEngine("the cron guide's groups of steps, on a store without pages", (f) 
 
   it("get their turn under a request limit that the first groups would use up by failing", async () => {
     const [job, charged] = [f.name(), new Set<string>()];
-    const healthyTenants = TENANTS.slice(150);
+    // Three failing groups take over 50 requests. With more of them, bad luck could keep the healthy one from going first.
+    const tenants = TENANTS.slice(0, 40);
+    const healthyTenants = tenants.slice(30);
     const charge = (tenant: string) =>
       healthyTenants.includes(tenant) ? charged.add(tenant).size : Promise.reject(new Error("down"));
     for (let count = 0; charged.size < healthyTenants.length; count++) {
       expect(count).toBeLessThan(99);
-      await invoke(job, charge, 50);
+      await invoke(job, charge, 50, tenants);
       await pass(2000);
     }
   });
 
-  it("go on after a tenant fails, and retry only the rest of its group", async () => {
+  it("charge the rest of a group after a tenant fails, and retry only that tenant", async () => {
     const [job, retry] = [f.name(), vi.fn((_tenant: string) => "paid")];
     const charge = vi.fn((tenant: string) => (tenant === "t42" ? Promise.reject(new Error("down")) : "paid"));
-    expect([await invoke(job, charge), charge.mock.calls.length]).toEqual(["failed", TENANTS.length - 7]);
+    expect([await invoke(job, charge), charge.mock.calls.length]).toEqual(["failed", TENANTS.length]);
     expect(await invoke(job, retry)).toBe("ran");
-    expect(retry.mock.calls.map(([tenant]) => tenant)).toEqual(TENANTS.slice(42, 50));
+    expect(retry.mock.calls.map(([tenant]) => tenant)).toEqual(["t42"]);
   });
 });
