@@ -22,6 +22,16 @@ export async function compileSample(id: string, edits: Record<string, string> = 
 /** The environment of a sample that needs no mocks, except to silence its output. */
 export const QUIET = { modules: {}, globals: { console: { ...console, log() {} } } };
 
+/** A failure that a client returns instead of throwing, and the same client's success. */
+export const RETURNED_RESULTS: [name: string, failure: () => unknown, success: () => unknown][] = [
+  ["an error Response", () => new Response(null, { status: 400 }), () => new Response("ok")],
+  [
+    "Supabase's error",
+    () => ({ data: null, error: { message: "deadlock detected" } }),
+    () => ({ data: null, error: null }),
+  ],
+];
+
 /** Evaluates the `locks.…` call that a page gives in running text. `start` is how that call begins. */
 export function runInlineCall(page: string, start: string, scope: Record<string, unknown>): Promise<unknown> {
   const text = read(page).replace(/^```[\s\S]*?^```$/gm, "");

@@ -29,9 +29,9 @@ export function createBot(once: Once, locks: Locks, reply: Reply) {
     const { account, id, thread } = message;
     if (!account || !id || !thread) throw new Error("The message has no account, no id, or no thread.");
     const work = async () => {
-      const answer = await reply(message);
-      const { ok, error, status } = (answer ?? {}) as { ok?: boolean; error?: string; status?: number };
-      if (ok === false) throw new Error(`Failed to send the reply: ${error ?? status}`);
+      const { ok, error, status } = Object(await reply(message));
+      if (ok === false || error)
+        throw new Error(`Failed to send the reply: ${error?.message ?? error ?? status}`);
     };
     const workOnce = () => once(`chat:${account}:${id}`, work, { waitMs, keepForMs });
     await locks.request(`thread:${account}:${thread}`, { waitMs }, workOnce);

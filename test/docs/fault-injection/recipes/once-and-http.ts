@@ -48,7 +48,7 @@ const callAckFirstBot: Call = (app, caller) => {
 const purchaseSetup = {
   edits: {
     "await verifiedEvent(request)": `await request.json().then((event) => ({ ...event, type: "checkout.paid", account: "${ACCOUNT}", payment: event.id }))`,
-    "() => addCredits(event)": "work",
+    "await addCredits(event)": "await work()",
   },
 };
 const sqliteSetup = {
