@@ -21,7 +21,7 @@ async function signForty(call: (sign: Sign, index: number) => Promise<unknown>) 
     inUse.delete(keyId);
   };
   const calls = Array.from({ length: 40 }, (_, index) =>
-    sleep(index * 10).then(() => call(signFor(index === 0 ? 90_000 : 200), index)),
+    sleep(index * 10).then(() => call(signFor(index === 0 ? 50_000 : 200), index)),
   );
   for (const { status } of await Promise.allSettled(calls)) counts[status]++;
   return counts;
@@ -34,13 +34,25 @@ onEveryEngine("the resource pool sample", (f) => {
     const { locks } = f.client();
     const withChosenKey = (sign: Sign, index: number) => {
       const keyId = KEY_IDS[index % KEY_IDS.length] ?? "";
-      return locks.request(lockOf(keyId), { waitMs: 60_000 }, () => sign(keyId));
+      return locks.request(lockOf(keyId), { waitMs: 30_000 }, () => sign(keyId));
     };
     expect(await signForty(withChosenKey)).toEqual({ fulfilled: 31, rejected: 9, shared: 0 });
 
     const servers = [await sample(QUIET), await sample(QUIET), await sample(QUIET)];
     const withAnyKey = (sign: Sign, index: number) => servers[index % servers.length].withSigningKey(sign);
     expect(await signForty(withAnyKey)).toEqual({ fulfilled: 40, rejected: 0, shared: 0 });
+  });
+
+  it("aborts hung calls, and recovers their keys and permits even if they ignore the signal", async () => {
+    const { withSigningKey } = await sample(QUIET);
+    const signals: AbortSignal[] = [];
+    const hang = (_: string, { signal }: Lease) => new Promise(() => signals.push(signal));
+    for (const _ of KEY_IDS) withSigningKey(hang).catch(() => {});
+    await sleep(55_000);
+    expect(signals.map(({ aborted }) => aborted)).toEqual(KEY_IDS.map(() => false));
+    await sleep(10_000);
+    expect(signals.map(({ aborted }) => aborted)).toEqual(KEY_IDS.map(() => true));
+    expect(await signForty(withSigningKey)).toEqual({ fulfilled: 40, rejected: 0, shared: 0 });
   });
 
   it("frees the key before the permit, even if the work throws", async () => {
