@@ -23,7 +23,7 @@ jobs:
     outputs:
       groups: ${{ steps.list.outputs.groups }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       - id: list
@@ -38,11 +38,11 @@ jobs:
       matrix:
         group: ${{ fromJSON(needs.list.outputs.groups) }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # several test groups run earlier commits alongside this one
           persist-credentials: false
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       # The runner already has Chrome, Firefox, and conda (used to install other Redis versions).

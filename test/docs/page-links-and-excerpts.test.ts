@@ -53,6 +53,14 @@ it.each(pages)("every link in %s leads to an existing file and heading", async (
 
 const read = (file: string) => readFileSync(join(ROOT, file), "utf8");
 
+it("every GitHub Actions sample sets up a supported Node version before its first command", () => {
+  const [required] = /\d+/.exec(JSON.parse(read("package.json")).engines.node) ?? [];
+  const jobs = pages.flatMap((page) => read(page).match(/^ +runs-on:.*?^ +- run:/gms) ?? []);
+  expect(jobs).not.toEqual([]);
+  for (const job of jobs)
+    expect(job).toMatch(new RegExp(`actions/setup-node@.*node-version: ${required}$`, "ms"));
+});
+
 it("no page tells readers to install the package from a placeholder URL, or from npm before it's published", () => {
   const isPublished = !read("README.md").includes("<!-- until published -->");
   const wrong = isPublished ? /<URL/ : /(?:install|add) holdfast(?!@file)|<URL/;
