@@ -45,6 +45,13 @@ onEveryEngine("the error of a wait that times out", (f) => {
     expect(others).toMatch(/Wait longer \(waitMs\), or treat the lock as busy\./);
   });
 
+  it("names slow holders before a missing release or a deadlock if another client holds the lock", async () => {
+    const name = f.name();
+    await using _ = await f.client().locks.acquire(name);
+    const message = await messageOf(f.client().locks.acquire(name, { waitMs: 300 }));
+    expect(message).toMatch(/take longer than waitMs.*release\(\).*deadlock/);
+  });
+
   it("suggests a longer waitMs if another call on the same client holds the lock", async () => {
     const name = f.name();
     const { locks } = f.client();
