@@ -6,6 +6,9 @@ const locks = createLocks();
  * Runs `work` only for the last call in a burst, such as rebuilding a search index after a series of edits. Each call
  * steals the lock from the previous one and waits for `quietMs`. Only a call that still holds the lock then continues.
  *
+ * If the sender waits for each response, as Telegram does, respond first and pass this call to `waitUntil`. Otherwise,
+ * the next event can't arrive during `quietMs`, so every event runs the work.
+ *
  * The work runs without the lock, so it can overlap with the next burst's work. To prevent that, wrap it in a
  * differently named lock: `locks.request("index-rebuild", { waitMs: Infinity }, rebuild)`. With a limited wait, the
  * last burst's work could time out behind a slow run and never happen.
