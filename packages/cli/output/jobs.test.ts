@@ -1,7 +1,7 @@
-import { createCron, type JobStatus } from "@holdfast/sdk/cron";
+import { createCron, type JobStatus, type RunRecord } from "@holdfast/sdk/cron";
 import { memoryStore } from "@holdfast/sdk/memory";
 import { expect, it } from "vitest";
-import { formatJobs, jobToJson } from "./jobs.ts";
+import { formatJobs, formatRuns, jobToJson } from "./jobs.ts";
 
 it.each([
   ["failed", "failed"],
@@ -59,4 +59,13 @@ it("lists a failed job's occurrence and error after a backfill of an earlier one
   const error = "Error: no disk space";
   expect([cells[1], cells[2], cells.at(-1)]).toEqual(["failed", failed, error]);
   expect(jobs.map(jobToJson)).toMatchObject([{ state: "failed", occurrence: failed, error }]);
+});
+
+it.each([
+  ["-", "abandoned", null],
+  ["5s", "abandoned", "LockLostError: the lease expired"],
+  ["5s", "succeeded", null],
+])("a run's duration is listed as %j if it's %s with the error %j", (shown, state, error) => {
+  const run = { occurrence: "first", state, attempt: 1, startedAt: 0, endedAt: 5000, error } as RunRecord;
+  expect(formatRuns([run]).split("\n")[1]?.split(/ {2,}/)[4]).toBe(shown);
 });

@@ -1,4 +1,5 @@
 import { expect } from "vitest";
+import { storeCommands } from "../../../packages/sdk/cron/index.ts";
 import { OPERATOR_KEY, quickTest as test, WAIT_OPTIONS } from "./browser-and-worker-fixture.ts";
 
 // Screens must not claim what they couldn't check, or keep a claim that has stopped being true.
@@ -217,3 +218,23 @@ test.for(["Revoke", "Cancel"])(
     await page.getByText("No matching keys.").waitFor();
   },
 );
+
+test("a crashed run has no duration in the table or the chart after a retry finds it", async ({
+  scene,
+  visit,
+  page,
+}) => {
+  const task = { job: "crashed", occurrence: "first" };
+  const limits = { attempts: 1, lockAtMostForMs: 60_000, lockAtLeastForMs: 0, keepForMs: 600_000 };
+  const details = { scheduledAt: null, schedule: null, timeZone: null, host: null, metadata: null };
+  const lease = { round: 0, lock: "task", held: false, ends: { running: false, busy: false } } as const;
+  const request = { task, ...limits, ...details, ...lease, fingerprint: "" };
+  const begin = (fence: number) =>
+    storeCommands(scene.store).begin({ ...request, fence, id: `call-${fence}` }, {});
+  expect([await begin(1), await begin(2)]).toMatchObject([{ state: "began" }, { state: "exhausted" }]);
+  await scene.cron("host").run({ job: "crashed", occurrence: "second" }, () => {});
+  await visit.signIn({ at: "/#/jobs/crashed" });
+  const row = page.locator(".runs tbody tr", { hasText: "abandoned" });
+  expect(await row.locator("td.number").last().textContent()).toBe("–");
+  expect(await page.locator(".ran").count()).toBe(1);
+});
