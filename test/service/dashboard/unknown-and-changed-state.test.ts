@@ -76,12 +76,29 @@ test("an API key's user is told which credentials open a quorum's lock while the
   }
 });
 
+test("an outage suggests no other credentials if most nodes are down, but the main database isn't", async ({
+  scene,
+  visit,
+  page,
+}) => {
+  await using quorum = await scene.startQuorumService();
+  await visit.signIn({ key: (await scene.createKey("locks:read")).key, at: `${quorum.url}/#/locks/q5` });
+  await page.getByText("No holder.").waitFor();
+  await Promise.all(quorum.nodes.slice(1).map((node) => node.close()));
+  for (const view of ["quorum-outage", "quorum-outage-reloaded"]) {
+    await page.getByRole("alert").first().waitFor(OUTAGE_WAIT_OPTIONS);
+    await visit.checkView(view);
+    expect(await page.getByText(OTHER_KEY_HINT).count()).toBe(0);
+    await page.reload();
+  }
+});
+
 test("an outage suggests no other credentials if the lock isn't on a quorum, or the user has no API key", async ({
   scene,
   visit,
   page,
 }) => {
-  const json = { code: "unavailable", detail: "It's down.", status: 503 };
+  const json = { code: "unavailable", detail: "The database is not responding.", status: 503 };
   const fail = (url: string) => page.route(url, (route) => route.fulfill({ status: 503, json }));
   async function expectErrorWithoutHint() {
     await page.getByText(json.detail).waitFor(OUTAGE_WAIT_OPTIONS);

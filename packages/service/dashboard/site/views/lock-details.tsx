@@ -70,7 +70,8 @@ export function LockView({ session, name }: { session: Session; name: string }) 
   const isMessageOutdated = freeLock !== undefined && (lock?.held || lock?.lastFence !== freeLock.lastFence);
   const mayNeedOtherKey =
     session.me.via === "key" &&
-    inspectionQuery.error.value?.code === "unavailable" &&
+    // A quorum's outage has the same code. Only the main database fails with these words.
+    inspectionQuery.error.value?.message.startsWith("The database is not responding") &&
     (lock === null || lock.nodes !== undefined);
   return (
     <>
