@@ -11,6 +11,7 @@ import { startLossyProxy } from "./lossy-proxy.ts";
 
 const KEY = "operator-key-of-the-explorer-tests";
 const WAIT_OPTIONS = { timeout: 10_000 };
+const ADVICE_PATTERN = /send POST (\S+) with this body:\n(.+)/;
 
 describe.skipIf(chromiumPath() === null && !process.env.CI)("the API explorer", () => {
   const stack = new AsyncDisposableStack();
@@ -63,6 +64,20 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("the API explorer", 
     const withdrawal = form.page().waitForResponse("**/withdraw");
     await click(form, "Stop");
     expect((await withdrawal).status()).toBe(204);
+  }
+
+  async function followAdvice(form: Locator): Promise<void> {
+    const advice = String(await form.locator("pre").textContent());
+    expect(advice).toMatch(ADVICE_PATTERN);
+    const [, path = "", body = ""] = ADVICE_PATTERN.exec(advice) ?? [];
+    const name = /^\/v1\/locks\/(.+)\//.exec(path)?.[1];
+    const page = form.page();
+    const withdrawForm = await (name
+      ? fill(page, "withdrawAcquire", { "path:name": name, body })
+      : fill(page, "withdrawAcquireOfLocks", { body }));
+    const response = page.waitForResponse(url + path);
+    await click(withdrawForm, "Send");
+    expect((await response).status()).toBe(204);
   }
 
   /** The ways to fill in an ID. */
@@ -130,6 +145,64 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("the API explorer", 
     await stop(form);
     expect(await form.locator("pre").textContent()).toContain("still held");
     expect(await call("locks/owned/release", { owner: "chosen-owner" })).toEqual({ outcome: "released" });
+  });
+
+  it.each(["acquireLock", "acquireLocks"])(
+    "gives a request that releases what a stopped acquire holds if the user chose its owner and ID (%s)",
+    async (operationId) => {
+      const page = await openExplorer();
+      const { key } = await call("keys", { label: "user", prefixes: [""], scopes: ["locks:acquire"] });
+      await page.getByLabel("API key for requests").fill(key);
+      const names = operationId === "acquireLock" ? ["a"] : ["a", "b"];
+      const body = { owner: "chosen-owner", ttlMs: 600_000 };
+      const form = await fill(page, operationId, {
+        "header:idempotency-key": "chosen-attempt",
+        ...(names.length > 1 ? { body: { ...body, names } } : { "path:name": "a", body }),
+      });
+      await page.route("**/acquire", (route) => route.fetch());
+      await click(form, "Send");
+      for (const name of names) await pollLock(name).toMatchObject({ held: true });
+      await stop(form);
+      for (const name of names) expect(await call(`locks/${name}`)).toMatchObject({ held: true });
+      await followAdvice(form);
+      for (const name of names) expect(await call(`locks/${name}`)).toMatchObject({ held: false });
+    },
+  );
+
+  it("gives a request that frees the first lock if a stopped acquire was waiting for the second", async () => {
+    await hold("b");
+    const body = { names: ["a", "b"], owner: "chosen-owner", ttlMs: 600_000, waitMs: 25_000 };
+    const form = await fill(await openExplorer(), "acquireLocks", { body });
+    await click(form, "Send");
+    await pollLock("b").toMatchObject({ waiting: 1 });
+    await stop(form);
+    await followAdvice(form);
+    expect(await call("locks/a")).toMatchObject({ held: false, waiting: 0 });
+    expect(await call("locks/b")).toMatchObject({ held: true, waiting: 0 });
+  });
+
+  it("warns that a stopped acquire may take the lock until its withdrawal gets through", async () => {
+    const { owner } = await hold("proxied");
+    const page = await openExplorer();
+    const form = await fill(page, "acquireLock", { "path:name": "proxied", body: { waitMs: 25_000 } });
+    // Like a proxy that keeps the first request open, and fails new ones.
+    await page.route("**/acquire", (route) => route.fetch());
+    await page.route("**/withdraw", (route) => route.fulfill({ status: 502 }));
+    await click(form, "Send");
+    await pollLock("proxied").toMatchObject({ waiting: 1 });
+    const warning = form.getByText("may still take the lock");
+    expect(await warning.count()).toBe(0);
+    const failure = page.waitForResponse("**/withdraw");
+    await click(form, "Stop");
+    await failure;
+    await call("locks/proxied/release", { owner });
+    await page.waitForResponse("**/withdraw");
+    expect(await call("locks/proxied")).toMatchObject({ held: true });
+    expect(await warning.count()).toBe(1);
+
+    await page.unroute("**/withdraw");
+    await warning.waitFor({ state: "detached" });
+    expect(await call("locks/proxied")).toMatchObject({ held: false, waiting: 0 });
   });
 
   it("never grants the lock to a stopped acquire that was behind another waiter", async () => {

@@ -43,6 +43,29 @@ test("a lease is released if its request is stopped before the response is shown
   await expect.poll(isHeld, WAIT_OPTIONS).toBe(false);
 });
 
+test("the advice after a stopped acquire with the user's own owner frees a quorum's locks", async ({
+  scene,
+  page,
+}) => {
+  await using quorum = await scene.startQuorumService();
+  const names = ["a", "b"];
+  const areHeld = () =>
+    Promise.all(names.map(async (name) => (await quorum.call("GET", `/v1/locks/${name}`)).json.held));
+  const form = await openForm(page, "acquireLocks", quorum.url);
+  await form.getByLabel("Body").fill(JSON.stringify({ names, owner: "chosen-owner", ttlMs: 60_000 }));
+  await page.route("**/acquire", (route) => route.fetch());
+  await button(form, "Send").click();
+  await expect.poll(areHeld, WAIT_OPTIONS).toEqual([true, true]);
+  const withdrawal = page.waitForResponse("**/withdraw");
+  await button(form, "Stop").click();
+  await withdrawal;
+  expect(await areHeld()).toEqual([true, true]);
+  const [, path = "", body = ""] =
+    /POST (\S+) .*\n(.+)/.exec(String(await form.locator("pre").textContent())) ?? [];
+  expect((await quorum.call("POST", path, JSON.parse(body))).status).toBe(204);
+  expect(await areHeld()).toEqual([false, false]);
+});
+
 test("Stop ends an event stream and keeps its output", async ({ scene, visit, page }) => {
   const form = await openForm(page, "streamEvents");
   await button(form, "Send").click();

@@ -6,8 +6,8 @@ const WITHDRAW_RETRY_MS = 3000;
 export interface UnseenRequest {
   /** Call this when the result is shown. */
   keep(): void;
-  /** Undoes the request unless its result was shown. Retries in the background until the service responds. */
-  withdraw(): void;
+  /** Undoes the request unless its result was shown. Retries until the service responds, and then resolves. */
+  withdraw(): Promise<void>;
 }
 
 /** Takes the ID, path, and body of the request that undoes it. */
@@ -17,12 +17,12 @@ export function trackUnseenRequest(api: Api, requestId: string, path: string, bo
     isSettled = true;
     removeEventListener("pagehide", withdraw);
   };
-  function withdraw(): void {
-    if (isSettled) return;
-    api.send(requestId, "POST", path, body).then(keep, (error) => {
-      if (error instanceof ApiError && error.isRejection) keep();
-      else setTimeout(withdraw, WITHDRAW_RETRY_MS);
-    });
+  async function withdraw(): Promise<void> {
+    while (!isSettled)
+      await api.send(requestId, "POST", path, body).then(keep, async (error) => {
+        if (error instanceof ApiError && error.isRejection) keep();
+        else await new Promise((resolve) => setTimeout(resolve, WITHDRAW_RETRY_MS));
+      });
   }
   addEventListener("pagehide", withdraw);
   return { keep, withdraw };

@@ -15,8 +15,6 @@ export interface TrackedRequest extends UnseenRequest {
   readonly warning?: string;
 }
 
-const CHOSEN_OWNER_WARNING = "If the lock was already acquired, it's still held. Release it with your owner.";
-
 const ACQUIRE_OPERATIONS = ["acquireLock", "acquireLocks"];
 export const LEASE_OPERATIONS: readonly string[] = [
   "extendLock",
@@ -62,7 +60,9 @@ function identifyAcquire(api: Api, request: ExplorerRequest): TrackedRequest | u
   const attemptId = fields.attemptId ?? request.headers.get("idempotency-key") ?? fields.owner ?? owner;
   const path = request.path.replace(/acquire$/, "withdraw");
   const unseenRequest = trackUnseenRequest(api, String(attemptId), path, { ...fields, owner });
-  return "owner" in fields ? { ...unseenRequest, warning: CHOSEN_OWNER_WARNING } : unseenRequest;
+  // Releasing needs values from the lost response: the fencing tokens for several locks, or a quorum's longer owner.
+  const warning = `Any lock that was already acquired is still held. To free it, send POST ${path} with this body:\n${JSON.stringify({ ...fields, attemptId })}`;
+  return "owner" in fields ? { ...unseenRequest, warning } : unseenRequest;
 }
 
 /** Without its attempt ID, a lease that was acquired with one is reported as lost and stays held. */

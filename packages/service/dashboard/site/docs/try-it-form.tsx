@@ -34,6 +34,7 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
     keptResponses.value = new Map();
   }, [apiKey.value]);
   const isStream = useSignal(false);
+  const pendingWithdrawals = useSignal(0);
   const parameters = (operation.parameters ?? []).map((parameterOrRef) =>
     resolveRef<Parameter>(api, parameterOrRef),
   );
@@ -80,7 +81,8 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
       if (responseText.value) failure = isStream.value ? "The stream ended" : "The response was cut off";
       addNotes(controller.signal.aborted ? "Stopped." : `${failure}: ${(error as Error).message}`, warning);
     } finally {
-      unseenRequest?.withdraw();
+      if (unseenRequest) pendingWithdrawals.value++;
+      void unseenRequest?.withdraw().then(() => pendingWithdrawals.value--);
       activeRequestController.value = undefined;
     }
   }
@@ -137,6 +139,13 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
           Stop
         </button>
       </div>
+      {pendingWithdrawals.value > 0 && (
+        <p class="notice" data-tone="warn" role="status">
+          The request hasn't been withdrawn yet, so it may still{" "}
+          {operation.operationId === "createKey" ? "create a key" : "take the lock"}. Keep this page open
+          while it retries.
+        </p>
+      )}
       {responseText.value && <ResponseText text={responseText.value} followsEnd={isStream.value} />}
       {earlierResponses.map((text) => (
         <ResponseText key={text} text={`Earlier response: ${text}`} />
