@@ -18,7 +18,7 @@ export function Editor({ id, title, session, drafts, isShown }: EditorProps) {
 
   const { failure, showingFailure } = useFailure({
     isConnected: text.isCurrent,
-    hasDraft: text.hasDraft,
+    hasUnconfirmedSave: text.hasUnconfirmedSave,
     hasLock: lock.status === "held",
   });
   const save = showingFailure("Saving", text.save);

@@ -3,20 +3,20 @@ import { isOutage } from "./session.ts";
 
 interface EditorState {
   readonly isConnected: boolean;
-  readonly hasDraft: boolean;
+  readonly hasUnconfirmedSave: boolean;
   readonly hasLock: boolean;
 }
 
 /**
- * The error message for the user's last action, if it failed. It's cleared on the next action, when the draft is
- * saved or discarded, or when the user next gets the lock.
+ * The error message for the user's last action, if it failed. It's cleared on the next action, when the last save
+ * is confirmed or discarded, or when the user next gets the lock.
  */
-export function useFailure({ isConnected, hasDraft, hasLock }: EditorState) {
+export function useFailure({ isConnected, hasUnconfirmedSave, hasLock }: EditorState) {
   const [failed, setFailed] = useState<{ readonly action: string; readonly error: Error }>();
 
   useEffect(() => {
-    if (!hasDraft) setFailed(undefined);
-  }, [hasDraft]);
+    if (!hasUnconfirmedSave) setFailed(undefined);
+  }, [hasUnconfirmedSave]);
 
   useEffect(() => {
     if (hasLock) setFailed(undefined);

@@ -140,7 +140,8 @@ describe.skipIf(!RUNS_ALL_TESTS || (chromiumPath() === null && !process.env.CI))
         await tab.append(" Two");
         if (when === "after") {
           isOffline = false;
-          await tab.showsFailure("The save couldn't be confirmed.");
+          await tab.showsLabel("Not saved");
+          await tab.showsFailure("");
           expect(await tab.page.$("aside")).toBeNull();
         }
         await tab.click("Save");

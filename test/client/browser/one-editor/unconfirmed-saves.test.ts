@@ -158,6 +158,22 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("unconfirmed saves i
     expect(await questionAfter(tab, "Discard")).toContain(WARNING);
   });
 
+  it("stops reporting a save as unconfirmed if it lands after the user has typed more", async () => {
+    await using ann = await createUser(f.browser, f.app, "Ann");
+    const tab = await ann.open("release-notes");
+    await tab.append(" One");
+    const next = await catchRequests(tab);
+    const save = next(isSave).then(strand);
+    await tab.click("Save");
+    await tab.showsLabel("Save not confirmed");
+    await tab.append(" Two");
+    expect(await (await save)()).toBe(204);
+    await (await next(isRead)).continue();
+    await tab.showsLabel("Not saved");
+    await tab.showsFailure("");
+    await tab.showsText(" One Two", "editable");
+  });
+
   it("rejects a late save after the user has gone back to the text that's stored", async () => {
     await using ann = await createUser(f.browser, f.app, "Ann");
     const tab = await ann.open("style-guide");
