@@ -43,6 +43,7 @@ export function Editor({ id, title, session, drafts, isShown }: EditorProps) {
       <LockBanner
         lock={lock}
         isOpen={text.isEditable}
+        isConnected={text.isCurrent}
         openError={text.openError}
         canFinish={!text.hasDraft || text.canSave}
         onFinish={finish}

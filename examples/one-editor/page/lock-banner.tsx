@@ -5,18 +5,21 @@ interface LockBannerProps {
   readonly lock: UseLock;
   /** Whether the text has been loaded for editing under the current lease. */
   readonly isOpen: boolean;
+  /** Whether the last request for the text succeeded. Polls notice an outage long before the next renewal does. */
+  readonly isConnected: boolean;
   readonly openError: Error | undefined;
   readonly canFinish: boolean;
   readonly onFinish: () => void;
   readonly onTakeOver: () => void;
 }
 
-export function LockBanner({ lock, isOpen, openError, canFinish, onFinish, onTakeOver }: LockBannerProps) {
-  const isAtRisk = lock.status === "held" && (lock.error || openError);
+export function LockBanner(props: LockBannerProps) {
+  const { lock, isOpen, isConnected, openError, canFinish, onFinish, onTakeOver } = props;
+  const isAtRisk = lock.status === "held" && (lock.error || openError || (isOpen && !isConnected));
   const tone = isAtRisk ? "at-risk" : lock.status === "held" && !isOpen ? "opening" : lock.status;
   return (
     <div className={`banner ${tone}`}>
-      <p role="status">{describe(lock, isOpen, openError)}</p>
+      <p role="status">{describe(props)}</p>
       {lock.status === "held" && (
         <button type="button" disabled={!canFinish} onClick={onFinish}>
           {lock.waiters.length > 0 ? "Save and hand over" : "Done"}
@@ -36,12 +39,13 @@ export function LockBanner({ lock, isOpen, openError, canFinish, onFinish, onTak
   );
 }
 
-function describe(lock: UseLock, isOpen: boolean, openError: Error | undefined): string {
+function describe({ lock, isOpen, isConnected, openError }: LockBannerProps): string {
   const { holder, waiters } = lock;
   switch (lock.status) {
     case "held":
       if (openError && isOutdated(openError)) return openError.message;
-      if (lock.error) return "The connection is failing. You may soon lose your turn to edit.";
+      if (lock.error || (isOpen && !isConnected))
+        return "The connection is failing. You may soon lose your turn to edit.";
       if (!isOpen) return openError ? `Opening failed. ${openError.message} Retrying…` : "Connecting…";
       return waiters[0] ? `You are editing. ${nameOf(waiters[0])} is waiting.` : "You are editing.";
     case "waiting":
