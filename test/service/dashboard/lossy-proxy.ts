@@ -8,7 +8,8 @@ import type { AddressInfo } from "node:net";
  */
 export async function startLossyProxy(serviceUrl: string) {
   const state = { responsesToLose: 0, lostCount: 0 };
-  const server = createServer((request, response) => {
+  // Chromium only resends on a reused connection, so keep idle ones open however long the page takes to load.
+  const server = createServer({ keepAliveTimeout: 0 }, (request, response) => {
     const { method, headers } = request;
     const upstream = forward(`${serviceUrl}${request.url}`, { method, headers, agent: false }, (reply) => {
       if (method !== "GET" && state.lostCount < state.responsesToLose) {

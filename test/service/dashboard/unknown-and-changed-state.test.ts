@@ -1,6 +1,6 @@
 import { expect } from "vitest";
 import { storeCommands } from "../../../packages/sdk/cron/index.ts";
-import { OPERATOR_KEY, quickTest as test, WAIT_OPTIONS } from "./browser-and-worker-fixture.ts";
+import { LOAD_OPTIONS, OPERATOR_KEY, quickTest as test, WAIT_OPTIONS } from "./browser-and-worker-fixture.ts";
 
 // Screens must not claim what they couldn't check, or keep a claim that has stopped being true.
 
@@ -202,9 +202,9 @@ test("a holder's history makes no claim about leases beyond the list's page", as
     (await scene.call("GET", "/v1/history?holder=bulk-import&limit=500")).json.events.length;
   await expect.poll(recordedEvents, WAIT_OPTIONS).toBe(305);
   await visit.signIn({ at: "/#/?holder=bulk-import" });
-  await page.getByText("Page 1: 50 locks of 305").waitFor();
+  await page.getByText("Page 1: 50 locks of 305").waitFor(LOAD_OPTIONS);
   const rows = page.getByRole("region", { name: "Locks that bulk-import has held" }).locator("tbody tr");
-  await expect.poll(() => rows.count(), WAIT_OPTIONS).toBe(305);
+  await expect.poll(() => rows.count(), LOAD_OPTIONS).toBe(305);
   expect(await rows.filter({ hasText: "not recorded" }).count()).toBe(0);
   expect(await rows.filter({ hasText: "still held" }).count()).toBe(50);
   // A growing duration would say that the lease is held.
