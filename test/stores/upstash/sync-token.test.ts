@@ -26,7 +26,9 @@ function startServer() {
     onScript = resolve;
   });
   let newestToken = 0;
-  vi.stubGlobal("fetch", async (url: string, { body, headers, signal }: RequestInit) => {
+  vi.stubGlobal("fetch", async (url: string, { method, body, headers, signal }: RequestInit) => {
+    // An earlier test's unanswered script can cause a connection probe, which isn't a write.
+    if (method === "OPTIONS") return new Response();
     if (String(body).includes("EVAL") && signal) {
       signal.throwIfAborted();
       onScript(signal);
