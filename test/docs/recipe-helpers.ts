@@ -32,6 +32,25 @@ export const RETURNED_RESULTS: [name: string, failure: () => unknown, success: (
   ],
 ];
 
+/** The other failures that `once` recognizes. */
+export const OTHER_RETURNED_RESULTS: typeof RETURNED_RESULTS = [
+  [
+    "another library's Response",
+    () => Object.create({ [Symbol.toStringTag]: "Response", status: 502 }),
+    () => new Response("ok"),
+  ],
+  ["a Lambda response", () => ({ statusCode: 500 }), () => ({ statusCode: 200 })],
+  ["an Error", () => new Error("declined"), () => undefined],
+  ["Supabase Auth's error", () => ({ error: { __isAuthError: true } }), () => ({ error: null })],
+];
+
+/** Results that look like failures, but that `once` records as done, because they could be rows. */
+export const AMBIGUOUS_RESULTS = [
+  { error: "declined" },
+  { id: 7, status: 500 },
+  { id: 7, data: "receipt", error: "an earlier card was declined" },
+];
+
 /** Evaluates the `locks.…` call that a page gives in running text. `start` is how that call begins. */
 export function runInlineCall(page: string, start: string, scope: Record<string, unknown>): Promise<unknown> {
   const text = read(page).replace(/^```[\s\S]*?^```$/gm, "");
