@@ -40,6 +40,11 @@ export const OTHER_RETURNED_RESULTS: typeof RETURNED_RESULTS = [
     () => new Response("ok"),
   ],
   ["a Lambda response", () => ({ statusCode: 500 }), () => ({ statusCode: 200 })],
+  [
+    "an error and then a result that's too large to store",
+    () => ({ data: null, error: "timeout" }),
+    () => ({ data: "x".repeat(2_000_000), error: null }),
+  ],
   ["an Error", () => new Error("declined"), () => undefined],
   ["Supabase Auth's error", () => ({ error: { __isAuthError: true } }), () => ({ error: null })],
 ];
