@@ -151,6 +151,8 @@ onEveryEngine("a resumed job", (f) => {
     await cronClient(f).once.forget(`${task.job}:1:charge:0`);
     vi.resetModules();
     const otherCopy = await import("../../../packages/sdk/once/index.ts");
+    // That copy loaded in virtual time, so later files in this process mustn't get its modules.
+    vi.resetModules();
     const once = otherCopy.createOnce({ store: restStore(restOptions(f)) });
     expect(
       (await deliverSteps(cron, task, range(2), () => once.forget(`${task.job}:1:charge:1`))).ran,
