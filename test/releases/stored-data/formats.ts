@@ -14,6 +14,7 @@ export const FORMAT_COMMITS = [
   "a95ae31f", // `oncePer` runs, steps' deadlines, protected leases, denials, and grouped losses
   "ce00f20b", // A job's `oncePer`, its extra runs, and step lists
   "d2748f08", // A raised vote's first token, and a rerun's call ID
+  "da4195c45", // The same formats as d2748f08
 ] as const;
 
 export type FormatCommit = (typeof FORMAT_COMMITS)[number];
