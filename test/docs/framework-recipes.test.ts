@@ -8,6 +8,7 @@ import { Caller, submitToFormAction } from "./fault-injection/simulated-callers.
 import { Shutdown } from "./fault-injection/simulated-shutdown.ts";
 
 // Cases that the shared faults don't cover for the Next.js, SvelteKit, and Nuxt samples. The frameworks are mocked.
+import { loadSample, RETURNED_RESULTS } from "./recipe-helpers.ts";
 
 const load = (id: string) => loadRecipe(id, RECIPES[id] as RecipeSpec);
 const samples = {
@@ -17,6 +18,12 @@ const samples = {
   exampleRoute: await load("examples/next/app/checkout/route.ts"),
   svelteKit: await load("sveltekit-form-action"),
   nuxt: await load("nuxt"),
+  ownGuide: await loadSample("double-click-create-once", { "++orders": "work()" }),
+  ownExample: await loadSample("examples/next/app/buy/page.tsx", {
+    "placeOrder, {": "work, {",
+    "async function buy": "export async function buy",
+  }),
+  ownSvelteKit: await loadSample("sveltekit-form-action", { "++orders": "work()" }),
 };
 
 const formRequest = (key: string, item: string, otherFields: Record<string, string> = {}) =>
@@ -40,7 +47,7 @@ onEveryEngine("framework samples", (f) => {
     vi.stubEnv("UPSTASH_REDIS_REST_URL", f.gateway.url);
     vi.stubEnv("UPSTASH_REDIS_REST_TOKEN", TOKEN);
     vi.stubEnv("SHOP_URL", "https://shop.test");
-    const work = vi.fn(async () => {});
+    const work = vi.fn(async (): Promise<unknown> => undefined);
     const { modules, globals } = mockEnvironment(() => {}, new Shutdown());
     const fetch = () => work().then(() => new Response("1"));
     const console = { log() {}, error() {} };
@@ -113,6 +120,27 @@ onEveryEngine("framework samples", (f) => {
       expect(work).toHaveBeenCalledTimes(2);
     },
   );
+
+  describe.each(RETURNED_RESULTS)("if the order returns %s", (_, failure) => {
+    it.each([
+      ["ownGuide", "/orders/7"],
+      ["ownExample", "/buy?order=7"],
+    ] as const)("the action %s asks for a retry instead of confirming it", async (name, confirmation) => {
+      const { app, work, key } = await start(name, { "next/navigation": { redirect } });
+      const click = async () => app.buy(await formRequest(key, "pen").formData());
+      work.mockResolvedValueOnce(failure()).mockResolvedValueOnce(7);
+      await expect(click()).rejects.toMatchObject({ location: `/buy?key=${key}&item=pen` });
+      await expect(click()).rejects.toMatchObject({ location: confirmation });
+    });
+
+    it("the SvelteKit action returns 503 instead of confirming it", async () => {
+      const { app, work, key } = await start("ownSvelteKit");
+      const submit = () => submitToFormAction(app, formRequest(key, "book"));
+      work.mockResolvedValueOnce(failure()).mockResolvedValueOnce(7);
+      expect(await submit()).toMatchObject({ status: 503, data: { key } });
+      expect(await submit()).toEqual({ status: 303, location: "/orders/7" });
+    });
+  });
 
   describe.each(["guide", "example"] as const)("the %s's Server Action", (name) => {
     it("rejects a File as the key, because all files would map to the same key", async () => {

@@ -15,7 +15,6 @@ import type { ExcludedSamples, Recipes } from "./recipe-spec.ts";
 import {
   edit,
   insertWorkBefore,
-  insertWorkInto,
   neverRetries,
   once,
   requiresId,
@@ -65,7 +64,7 @@ const refresh = async () => (await callProvider()).json();
 // biome-ignore format: a line for each recipe
 export const recipes: Recipes = {
   "double-click-form-data": once(postForm, insertWorkBefore('console.log("ordering"'), neverRetries),
-  "double-click-create-once": once(callServerAction, insertWorkInto("async () =>"), requiresId),
+  "double-click-create-once": once(callServerAction, workInAsyncBlock, requiresId),
   "first-warn-of-full-disk": once((app, { id }) => app.warnOfFullDisk(id), insertWorkBefore("emails++"), neverRetries, skipsDuplicates, shortDedupe),
   "idempotency-ordering": once(post, insertWorkBefore('console.log("ordering"'), signInAsAnn('request.headers.get("authorization")'), neverRetries),
   [`${EXAMPLES}/idempotency/sqlite-orders.ts`]: once(post, sqliteSetup, insertWorkBefore('db.exec("BEGIN")')),
