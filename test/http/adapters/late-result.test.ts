@@ -192,6 +192,22 @@ describe.each<[string, typeof express, readonly string[]]>([
   it.each(methods)("isn't rerun if it succeeds late and calls %s()", (method) =>
     expectRetry(sendsFileWith(method), "409 answer-not-kept"),
   );
+
+  it.each(methods)(
+    "gets ECONNABORTED from a late %s(), after a 504 that closes the connection",
+    async (method) => {
+      const [timedOut, sent] = [gate(), Promise.withResolvers<unknown>()];
+      const handler: RequestHandler = async (_, response) => {
+        await timedOut.opened;
+        Reflect.get(response, method).call(response, import.meta.filename, sent.resolve);
+      };
+      await using server = await listen(createApp().use(createApp.json(), idempotent(handler, options())));
+      const { status, headers } = await server.send({ method: "POST", headers: headersForAnn(), body: "{}" });
+      timedOut.open();
+      expect([status, headers.get("connection")]).toEqual([504, "close"]);
+      expect(await sent.promise).toMatchObject({ code: "ECONNABORTED" });
+    },
+  );
 });
 
 it("reruns an Express handler that fails late and sends an error page with sendFile()", () => {
