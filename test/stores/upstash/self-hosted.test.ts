@@ -1,5 +1,5 @@
 import { text } from "node:stream/consumers";
-import { Redis } from "@upstash/redis";
+import { Redis, type Requester } from "@upstash/redis";
 import { Redis as OldestRedis } from "upstash-redis-oldest";
 import { describe, expect, test, vi } from "vitest";
 import { createScript } from "../../../packages/dev/testing/contract/client-fixtures.ts";
@@ -203,3 +203,25 @@ test("upstashStore keeps retrying if only requests that bypass the client's midd
   };
   expect(await upstashStore(redis, FAST).run(await createScript("return 1"), [], [], { onRetry })).toBe(1);
 });
+
+test.each(["command was: EVALSHA", "pipeline of 20 commands: EVALSHA"])(
+  'upstashStore sends no extra commands if the error for a 503 ends with "%s"',
+  async (ending) => {
+    await using proxy = await serve((_, response) => response.writeHead(503).end('{"error":"Down"}'));
+    const redis = new Redis({ url: proxy.url, token: "a-token" });
+    const client: Requester = Reflect.get(redis, "client");
+    const send = client.request.bind(client);
+    const request = vi.spyOn(client, "request").mockImplementation((sent) =>
+      send(sent).catch((error) => {
+        if (sent.path) error.message = error.message.replace(/command was: .*/s, ending);
+        throw error;
+      }),
+    );
+    const locks = createLocks({ store: upstashStore(redis, FAST) });
+    const calls = Array.from({ length: 300 }, (_, i) => locks.tryAcquire(`lock:${i}`).catch((e) => e.code));
+    expect(new Set(await Promise.all(calls))).toEqual(new Set(["unavailable"]));
+    const counts = request.mock.calls.map(([{ path, body }]) => (path ? (body as unknown[]).length : 1));
+    expect(Math.max(...counts)).toBeGreaterThan(1);
+    expect(counts.reduce((sum, count) => sum + count)).toBeLessThan(calls.length * (FEW_TRIES + 1));
+  },
+);
