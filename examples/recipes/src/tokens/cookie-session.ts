@@ -2,7 +2,7 @@ import type { Once } from "holdfast/once";
 
 /**
  * Refreshes a session once for all concurrent requests from one device. Every caller gets the new tokens, and sets the
- * cookie on its own response.
+ * cookie on its own response. Call it before you create a client that refreshes an expired session automatically.
  *
  * @param exchange - Your request to the provider. It must throw if the provider rejects the token.
  */
