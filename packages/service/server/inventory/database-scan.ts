@@ -1,4 +1,4 @@
-import { scanKeys } from "@holdfast/sdk/internal";
+import { hasCode, scanKeys } from "@holdfast/sdk/internal";
 import { awaitReply, readStoredObject } from "../instance/database-replies.ts";
 import { timeLimits } from "../instance/store-request-limits.ts";
 import { crossTenantKeys, type TenantContext } from "../instance/tenant-context.ts";
@@ -151,11 +151,13 @@ function toScanStatus(progress: ScanProgress, stepIntervalMs: ScanStepInterval):
 async function takeScanStep(context: TenantContext, { current, last }: ScanProgress) {
   const { lockStores } = context.db;
   const passSoFar = current ?? { startedAt: Date.now(), steps: 0, node: 0, cursor: "0", silent: 0 };
-  const page = await scanNode(context, passSoFar.node, passSoFar.cursor);
-  // Every lock is on a majority of nodes, so a minority can be skipped.
+  const page = await scanNode(context, passSoFar.node, passSoFar.cursor).catch((error) => {
+    // Every lock is on a majority of nodes, so a minority can be skipped.
+    if (passSoFar.silent + 1 <= lockStores.length / 2) return undefined;
+    const isQuorumDown = context.service.nodes && hasCode(error, "unavailable");
+    throw isQuorumDown ? new Problem("unavailable", "Most quorum nodes are not responding.") : error;
+  });
   const silent = passSoFar.silent + (page ? 0 : 1);
-  if (silent > lockStores.length / 2)
-    throw new Problem("unavailable", "Most quorum nodes are not responding.");
   const [cursor = "0", ...keys] = page ?? [];
   const scanPass = { startedAt: passSoFar.startedAt, steps: passSoFar.steps + 1 };
   const node = cursor === "0" ? passSoFar.node + 1 : passSoFar.node;
@@ -164,15 +166,16 @@ async function takeScanStep(context: TenantContext, { current, last }: ScanProgr
   return { keys, progress };
 }
 
-/** Returns the next cursor and the keys, or `undefined` if a quorum node fails. */
-function scanNode(
-  { service, db }: TenantContext,
-  nodeIndex: number,
-  cursor: string,
-): Promise<string[] | undefined> {
+/** Returns the next cursor and the keys. */
+function scanNode({ service, db }: TenantContext, nodeIndex: number, cursor: string): Promise<string[]> {
   // Lock record keys end with "}", and job record keys with "}:job".
   const pattern = `${service.options.namespace}[.:]*[}b]`;
   const store = db.lockStores[nodeIndex] ?? db.store;
-  if (!service.nodes) return scanKeys(store, cursor, pattern, KEYS_PER_SCAN_STEP, timeLimits());
-  return scanKeys(store, cursor, pattern, KEYS_PER_SCAN_STEP, NODE_TIME_LIMITS).catch(() => undefined);
+  return scanKeys(
+    store,
+    cursor,
+    pattern,
+    KEYS_PER_SCAN_STEP,
+    service.nodes ? NODE_TIME_LIMITS : timeLimits(),
+  );
 }
