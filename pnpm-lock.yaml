@@ -10,8 +10,8 @@ catalogs:
       specifier: 2.6.13
       version: 2.6.13
     '@hono/node-server':
-      specifier: 2.2.0
-      version: 2.2.0
+      specifier: 2.2.1
+      version: 2.2.1
     '@opentelemetry/api':
       specifier: 1.10.0
       version: 1.10.0
@@ -102,7 +102,7 @@ importers:
         version: 2.6.13
       '@hono/node-server':
         specifier: 'catalog:'
-        version: 2.2.0(hono@5.0.10)
+        version: 2.2.1(hono@5.0.10)
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -270,8 +270,8 @@ importers:
   examples/one-editor:
     dependencies:
       '@hono/node-server':
-        specifier: 2.2.0
-        version: 2.2.0(hono@5.0.10)
+        specifier: 2.2.1
+        version: 2.2.1(hono@5.0.10)
       holdfast:
         specifier: workspace:*
         version: link:../..
@@ -355,7 +355,7 @@ importers:
         version: link:../service
       '@hono/node-server':
         specifier: 'catalog:'
-        version: 2.2.0(hono@5.0.10)
+        version: 2.2.1(hono@5.0.10)
       commander:
         specifier: 'catalog:'
         version: 15.1.0
@@ -624,7 +624,7 @@ importers:
         version: link:../packages/service
       '@hono/node-server':
         specifier: 'catalog:'
-        version: 2.2.0(hono@5.0.10)
+        version: 2.2.1(hono@5.0.10)
       '@types/aws-lambda':
         specifier: 8.10.166
         version: 8.10.166
@@ -904,7 +904,7 @@ importers:
         version: 2.6.13
       '@hono/node-server':
         specifier: 'catalog:'
-        version: 2.2.0(hono@5.0.10)
+        version: 2.2.1(hono@5.0.10)
       '@types/node':
         specifier: 'catalog:'
         version: 26.6.13
@@ -1828,6 +1828,12 @@ packages:
 
   '@hono/node-server@2.2.0':
     resolution: {integrity: sha512-eRiJ2DMgLE5RPSUmU/MApJpXf5TqK3RnGdqXldPExzX/90FdXN4o92r4TDSXowMSEJ6HSNJB6XfBiuiGsqdP4g==}
+    engines: {node: '>=22.12.0'}
+    peerDependencies:
+      hono: ^4 || ^5.0.0-0
+
+  '@hono/node-server@2.2.1':
+    resolution: {integrity: sha512-+QkkvjjC2x+i3WZ6dVjnb39ahAq4ouV4wzd+SDvjqpI4myAyegObZr/WOIjKdNsJHFcYhBZ3vE29DrlsABDF8Q==}
     engines: {node: '>=22.12.0'}
     peerDependencies:
       hono: ^4 || ^5.0.0-0
@@ -6412,6 +6418,10 @@ snapshots:
       ipaddr.js: 2.5.0
 
   '@hono/node-server@2.2.0(hono@5.0.10)':
+    dependencies:
+      hono: 5.0.10
+
+  '@hono/node-server@2.2.1(hono@5.0.10)':
     dependencies:
       hono: 5.0.10
 

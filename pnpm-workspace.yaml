@@ -12,7 +12,7 @@ packages:
 # Root tooling, and libraries shared by multiple packages.
 catalog:
   "@biomejs/biome": 2.6.13
-  "@hono/node-server": 2.2.0
+  "@hono/node-server": 2.2.1
   "@opentelemetry/api": 1.10.0
   "@types/node": 26.6.13
   "@types/react": 19.3.5
