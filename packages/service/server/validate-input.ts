@@ -16,12 +16,12 @@ export async function readBody<T extends z.ZodType>(request: Request, schema: T)
     !/^application\/(?:[\w.+-]+\+)?json\s*(?:;|$)/i.test(contentType)
   )
     throw new Problem("unsupported-media-type", "Send the header Content-Type: application/json.");
-  return parseOrThrow(schema, bytes.byteLength === 0 ? {} : parseJson(bytes), "body");
+  return parseOrThrow(schema, bytes.byteLength === 0 ? {} : decodeBody(bytes), "body");
 }
 
 let utf8Decoder: TextDecoder | undefined;
 
-function parseJson(bytes: ArrayBuffer): unknown {
+function decodeBody(bytes: ArrayBuffer): unknown {
   try {
     utf8Decoder ??= new TextDecoder("utf-8", { fatal: true, ignoreBOM: false });
     return JSON.parse(utf8Decoder.decode(bytes));

@@ -1,8 +1,9 @@
 import { systemClock } from "../../core/clock.ts";
 import type { Clock, Locks } from "../../core/index.ts";
+import { parseJson } from "../../core/parse-json.ts";
 import { clientInternals } from "../client-internals.ts";
 import { toNameBatches } from "../transport/build-requests.ts";
-import { parseJson, type ServiceResponse } from "../transport/transport.ts";
+import type { ServiceResponse } from "../transport/transport.ts";
 import { isWireLockState, type WireLockState } from "./watched-lock.ts";
 
 /** Both `read` and `follow` omit locks the token can't access. */
