@@ -19,12 +19,15 @@ export const SINGLE_CALL_ENTRIES = {
   isFirst: new URL("./workers/is-first.ts", import.meta.url),
   once: new URL("./workers/once.ts", import.meta.url),
   cloudflareCron: new URL("./workers/cron-job.ts", import.meta.url),
+  "lock service": new URL("./workers/lock-service.ts", import.meta.url),
   [UPSTASH_LOCK]: new URL("./workers/upstash-lock-single-call.ts", import.meta.url),
 };
 
 export interface EdgeLibrary {
   readonly name: string;
   readonly code: string;
+  /** Variables in addition to the database's. */
+  readonly env?: Readonly<Record<string, string>>;
 }
 
 export function bundleLibraries(entries: Readonly<Record<string, URL>> = ENTRIES): Promise<EdgeLibrary[]> {
@@ -44,7 +47,7 @@ export interface EdgeWorker extends AsyncDisposable {
 /** Starts a new workerd process that loads the library's Worker module `copies` times. */
 export async function startEdgeWorker(
   { url, token }: Network,
-  { code }: EdgeLibrary,
+  { code, env }: EdgeLibrary,
   copies = 1,
 ): Promise<EdgeWorker> {
   // The comment makes each copy unique, so that V8 can't reuse the compiled code.
@@ -54,7 +57,7 @@ export async function startEdgeWorker(
     name: "bench",
     modules: new Map([["worker.js", imports + code], ...extraModules]),
     compatibility: { compatibilityDate: "2026-11-02", compatibilityFlags: [] },
-    env: { url, token, UPSTASH_REDIS_REST_URL: url, UPSTASH_REDIS_REST_TOKEN: token },
+    env: { ...env, url, token, UPSTASH_REDIS_REST_URL: url, UPSTASH_REDIS_REST_TOKEN: token },
   });
   return {
     async call(operation, name = "", workMs = 0) {

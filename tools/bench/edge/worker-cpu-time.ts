@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { setTimeout as sleep } from "node:timers/promises";
 import { type Bench, beginMeasurement, newName, runInterleaved } from "../benchmark-runner.ts";
 import type { Network } from "../start-simulated-network.ts";
+import { createServiceVariables } from "./service-variables.ts";
 import {
   bundleLibraries,
   type EdgeLibrary,
@@ -60,12 +61,13 @@ export async function workerCpu(bench: Bench, count: number): Promise<void> {
 }
 
 /**
- * Measures `isFirst`, `once`, and a job. Results are also reported relative to `@upstash/lock` in the same round, which
- * ran under the same machine load.
+ * Measures `isFirst`, `once`, a job, and an acquire through the lock service. Results are also reported relative to
+ * `@upstash/lock` in the same round, which ran under the same machine load.
  */
 export async function callCpu(bench: Bench, count: number): Promise<void> {
   if (process.platform !== "linux") return;
-  const libraries = await bundleLibraries(SINGLE_CALL_ENTRIES);
+  const env = await createServiceVariables(bench.network);
+  const libraries = (await bundleLibraries(SINGLE_CALL_ENTRIES)).map((library) => ({ ...library, env }));
   // Each name is a minute number, because jobs need a scheduled time. Even the last is in the past.
   let minute = Math.floor(Date.now() / 60_000) - libraries.length * (bench.runs + 1) * (2 * count + 1);
   const requests: RequestPlan = { use: "call", nextName: () => String(++minute), count };

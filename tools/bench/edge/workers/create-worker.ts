@@ -79,12 +79,17 @@ export function createWorker(connect: (database: Database, waitUntil: WaitUntil)
   };
 }
 
+interface Variables extends Database {
+  /** A key for the lock service. */
+  readonly apiKey: string;
+}
+
 /** `/call?name=…` invokes `call`, which resolves to whether it did its work. `/idle` responds without invoking it. */
 export function createSingleCallWorker(
-  call: (name: string, env: Database, ctx: { waitUntil: WaitUntil }) => Promise<boolean>,
+  call: (name: string, env: Variables, ctx: { waitUntil: WaitUntil }) => Promise<boolean>,
 ) {
   return {
-    async fetch(request: Request, env: Database, ctx: { waitUntil: WaitUntil }): Promise<Response> {
+    async fetch(request: Request, env: Variables, ctx: { waitUntil: WaitUntil }): Promise<Response> {
       const { pathname, searchParams } = new URL(request.url);
       const name = searchParams.get("name") ?? "";
       if (pathname === "/call" && !(await call(name, env, ctx))) throw new Error("the call was skipped");
