@@ -14,15 +14,19 @@ export type ViewParams = Readonly<Record<string, string>>;
 
 export const viewParams: Signal<ViewParams> = signal(parseViewParams(location.hash));
 
-/** Where the user last left the lock list. */
-let lockListPlace: { hash: string; cursors: readonly string[]; scrollTop: number } | undefined;
+const LIST_PATHS = { locks: "#/", jobs: "#/jobs" } as const;
+
+/** Where the user last left each of those lists. */
+const listPlaces = new Map<string, { hash: string; cursors: readonly string[]; scrollTop: number }>();
 
 addEventListener("hashchange", ({ oldURL }) => {
   const nextRoute = parseRoute(location.hash);
-  if (route.value.view === "locks" && nextRoute.view !== "locks")
-    lockListPlace = { hash: new URL(oldURL).hash, cursors: pageCursors.value, scrollTop: scrollY };
-  else if (route.value.view === "lock" && location.hash === lockListPlace?.hash && history.state !== null)
-    restoreScroll(lockListPlace.scrollTop);
+  const { view } = route.value;
+  const nextPlace = listPlaces.get(nextRoute.view);
+  if (view in LIST_PATHS && nextRoute.view !== view)
+    listPlaces.set(view, { hash: new URL(oldURL).hash, cursors: pageCursors.value, scrollTop: scrollY });
+  else if ("name" in route.value && location.hash === nextPlace?.hash && history.state !== null)
+    restoreScroll(nextPlace.scrollTop);
   // Changing options must not reload the view.
   if (JSON.stringify(nextRoute) !== JSON.stringify(route.value)) route.value = nextRoute;
   viewParams.value = parseViewParams(location.hash);
@@ -60,11 +64,11 @@ export function hrefFor(path: string, tenant: string = viewParams.value.tenant ?
   return tenant === "" ? path : `${path}?${new URLSearchParams({ tenant })}`;
 }
 
-/** Returns link props for the lock list, with the filter, page, and scroll position that the user left it with. */
-export function linkToLockList(): { href: string; onClick?: (event: MouseEvent) => void } {
-  const place = lockListPlace;
+/** Returns link props for a list, with the filter, page, and scroll position that the user left it with. */
+export function linkToList(list: "locks" | "jobs"): { href: string; onClick?: (event: MouseEvent) => void } {
+  const place = listPlaces.get(list);
   if (place === undefined || parseViewParams(place.hash).tenant !== viewParams.value.tenant)
-    return { href: hrefFor("#/") };
+    return { href: hrefFor(LIST_PATHS[list]) };
   return {
     href: place.hash || "#/",
     onClick(event) {

@@ -21,7 +21,7 @@ import {
   formatSlotTime,
 } from "../state/run-calendar-grid.ts";
 import type { Session } from "../state/session.ts";
-import { hrefFor } from "../state/url-hash-router.ts";
+import { linkToList } from "../state/url-hash-router.ts";
 
 const POLL_OPTIONS = { pollIntervalMs: 10_000, minIntervalMs: 2000 };
 const UNIT_OPTIONS = [
@@ -37,7 +37,7 @@ export function JobView({ session, name }: { session: Session; name: string }) {
   return (
     <>
       <nav aria-label="Back">
-        <a href={hrefFor("#/jobs")}>← All jobs</a>
+        <a {...linkToList("jobs")}>← All jobs</a>
       </nav>
       <div class="lock-head">
         <PageTitle>

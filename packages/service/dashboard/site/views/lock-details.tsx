@@ -18,7 +18,7 @@ import { SafeText } from "../components/untrusted-text.tsx";
 import { watchLockEvents } from "../state/lock-event-stream.ts";
 import { useQuery } from "../state/poller.ts";
 import { API_KEY_OUTAGE_HINT, type Session } from "../state/session.ts";
-import { linkToLockList } from "../state/url-hash-router.ts";
+import { linkToList } from "../state/url-hash-router.ts";
 
 type Holder = InspectionBody["holders"][number];
 
@@ -76,7 +76,7 @@ export function LockView({ session, name }: { session: Session; name: string }) 
   return (
     <>
       <nav aria-label="Back">
-        <a {...linkToLockList()}>← All locks</a>
+        <a {...linkToList("locks")}>← All locks</a>
       </nav>
       <div class="lock-head">
         <PageTitle>
