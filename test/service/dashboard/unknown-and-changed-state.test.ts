@@ -1,5 +1,7 @@
 import { expect } from "vitest";
+import { voteScript } from "../../../packages/sdk/core/commands/scripts.generated.ts";
 import { storeCommands } from "../../../packages/sdk/cron/index.ts";
+import { runsScript } from "../../cron/client-helpers.ts";
 import { LOAD_OPTIONS, OPERATOR_KEY, quickTest as test, WAIT_OPTIONS } from "./browser-and-worker-fixture.ts";
 
 // Screens must not claim what they couldn't check, or keep a claim that has stopped being true.
@@ -39,6 +41,31 @@ test("a quorum's lock can be opened by name and released while the main database
   await visit.checkView("force-release-in-outage");
   await page.getByRole("dialog").getByRole("button", { name: "Force release" }).click();
   await page.getByText("Lock released.").waitFor(OUTAGE_WAIT_OPTIONS);
+});
+
+test("a quorum's last fencing token is the holder's, and unknown once it's free, if a node missed the grant and another is down", async ({
+  scene,
+  visit,
+  page,
+}) => {
+  await using quorum = await scene.startQuorumService();
+  const [, absentNode, votingNode] = quorum.nodes;
+  // The service retries a vote after it has responded, so keep dropping them.
+  absentNode.faults.inject({
+    action: "drop-request",
+    times: Number.POSITIVE_INFINITY,
+    when: ({ commands }) => runsScript(voteScript)(commands, 0),
+  });
+  const { lease } = (await quorum.call("POST", "/v1/locks/q6/acquire", { ttlMs: 60_000, waitMs: 10_000 }))
+    .json;
+  await votingNode.close();
+  await visit.signIn({ at: `${quorum.url}/#/locks/q6` });
+  const lastToken = page.locator("dt:text-is('Last fencing token') + dd");
+  expect(await lastToken.textContent(OUTAGE_WAIT_OPTIONS)).toContain(String(lease.fence));
+
+  await quorum.call("DELETE", "/v1/locks/q6");
+  await page.getByText("No holder.").waitFor(OUTAGE_WAIT_OPTIONS);
+  expect(await lastToken.textContent()).toBe("unknown");
 });
 
 const OTHER_KEY_HINT = "you can still open a lock with the operator key";

@@ -78,19 +78,22 @@ function mergeNodeStates(client: QuorumClient, nodeLockStates: readonly InspectR
   const remainingDurations = statesWithHolder.map(
     (state) => (state.holders[0]?.expiry ?? 0) - state.serverNow,
   );
+  const holderFence = findMajorityFence(
+    statesWithHolder.map((state) => state.holders[0]?.fence ?? 0),
+    majority,
+  );
   return {
     ...freeLockState,
     used: 1,
+    // A node that missed the grant has an older token, or none.
+    fence: Math.max(fence, holderFence),
     holders: [
       {
         ...holder,
         expiry:
           baseLockState.serverNow +
           nthLargest(remainingDurations, Math.min(majority, remainingDurations.length)),
-        fence: findMajorityFence(
-          statesWithHolder.map((state) => state.holders[0]?.fence ?? 0),
-          majority,
-        ),
+        fence: holderFence,
         // A node that lost its data and voted again may lack the metadata.
         metadata: statesWithHolder
           .map(({ holders }) => holders[0]?.metadata)

@@ -193,7 +193,7 @@ function LockSummary({ lock }: { lock: InspectionBody }) {
       )}
       <DetailItem name="Queue">{describeQueue(lock)}</DetailItem>
       <DetailItem name="Last fencing token">
-        {lock.lastFence === 0 ? <span class="muted">none</span> : <FencingToken value={lock.lastFence} />}
+        {lock.lastFence === 0 ? <span class="muted">unknown</span> : <FencingToken value={lock.lastFence} />}
       </DetailItem>
     </dl>
   );
