@@ -205,6 +205,33 @@ describe.skipIf(chromiumPath() === null && !process.env.CI)("the API explorer", 
     expect(await call("locks/proxied")).toMatchObject({ held: false, waiting: 0 });
   });
 
+  it("warns that a stopped acquire may take the lock if its withdrawal is rejected", async () => {
+    const { owner } = await hold("revoked");
+    const { id, key } = await call("keys", { label: "user", prefixes: [""], scopes: ["locks:acquire"] });
+    const page = await openExplorer();
+    await page.getByLabel("API key for requests").fill(key);
+    const form = await fill(page, "acquireLock", { "path:name": "revoked", body: { waitMs: 25_000 } });
+    // Like a proxy that hides the disconnect.
+    await page.route("**/acquire", (route) => route.fetch());
+    await click(form, "Send");
+    await pollLock("revoked").toMatchObject({ waiting: 1 });
+    await fetch(`${url}/v1/keys/${id}`, { method: "DELETE", headers: { authorization: `Bearer ${KEY}` } });
+    const withdrawal = page.waitForResponse("**/withdraw");
+    await click(form, "Stop");
+    expect((await withdrawal).status()).toBe(401);
+    await call("locks/revoked/release", { owner });
+    await pollLock("revoked").toMatchObject({ held: true });
+    const warning = form.getByText("may still take the lock");
+    await warning.filter({ hasText: "rejected" }).waitFor();
+    expect(await warning.textContent()).not.toContain("retries");
+
+    await page.unroute("**/acquire");
+    await page.getByLabel("API key for requests").fill(KEY);
+    await click(await fill(page, "acquireLock", { "path:name": "next" }), "Send");
+    await form.getByText('"lease"').waitFor();
+    await warning.waitFor({ state: "detached" });
+  });
+
   it("never grants the lock to a stopped acquire that was behind another waiter", async () => {
     const first = await hold("behind");
     const second = hold("behind");

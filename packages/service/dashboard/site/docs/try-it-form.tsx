@@ -35,6 +35,7 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
   }, [apiKey.value]);
   const isStream = useSignal(false);
   const pendingWithdrawals = useSignal(0);
+  const withdrawalError = useSignal<Error | undefined>(undefined);
   const parameters = (operation.parameters ?? []).map((parameterOrRef) =>
     resolveRef<Parameter>(api, parameterOrRef),
   );
@@ -47,6 +48,7 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
     activeRequestController.value = controller;
     responseText.value = "";
     isStream.value = false;
+    withdrawalError.value = undefined;
     let unseenRequest: TrackedRequest | undefined;
     let warning: string | undefined;
     const addNotes = (...notes: (string | undefined)[]) => {
@@ -82,7 +84,10 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
       addNotes(controller.signal.aborted ? "Stopped." : `${failure}: ${(error as Error).message}`, warning);
     } finally {
       if (unseenRequest) pendingWithdrawals.value++;
-      void unseenRequest?.withdraw().then(() => pendingWithdrawals.value--);
+      void unseenRequest?.withdraw().then((rejection) => {
+        withdrawalError.value ??= rejection;
+        pendingWithdrawals.value--;
+      });
       activeRequestController.value = undefined;
     }
   }
@@ -139,11 +144,13 @@ export function TryItForm({ api, method, path, operation }: OperationProps) {
           Stop
         </button>
       </div>
-      {pendingWithdrawals.value > 0 && (
+      {(pendingWithdrawals.value > 0 || withdrawalError.value) && (
         <p class="notice" data-tone="warn" role="status">
-          The request hasn't been withdrawn yet, so it may still{" "}
-          {operation.operationId === "createKey" ? "create a key" : "take the lock"}. Keep this page open
-          while it retries.
+          The request hasn't been withdrawn, so it may still{" "}
+          {operation.operationId === "createKey" ? "create a key" : "take the lock"}.{" "}
+          {withdrawalError.value
+            ? `The withdrawal was rejected: ${withdrawalError.value.message}`
+            : "Keep this page open while it retries."}
         </p>
       )}
       {responseText.value && <ResponseText text={responseText.value} followsEnd={isStream.value} />}
