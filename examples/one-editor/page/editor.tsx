@@ -13,7 +13,7 @@ interface EditorProps extends DocumentInfo {
 }
 
 export function Editor({ id, title, session, drafts, isShown }: EditorProps) {
-  const lock = useLock(`document:${id}`, { idleMs: 5 * 60_000, onIdle: (): Promise<void> => text.save() });
+  const lock = useLock(`document:${id}`, { idleMs: 5 * 60_000, onIdle: (): Promise<boolean> => save() });
   const text = useText(session, drafts, id, lock.status === "held" ? lock.lease : undefined);
 
   const { failure, showingFailure } = useFailure({
