@@ -62,7 +62,7 @@ test.for(WIDTHS)(
     await visit.goto("#/jobs");
     const job = (name: string) => page.getByRole("row").filter({ hasText: name });
     await job("backup").getByText("no space left on device").waitFor();
-    expect(await job("report").textContent()).toMatch(/missed.*hasn't run for 4\d h/);
+    expect(await job("report").textContent()).toMatch(/missed.*check the scheduler.*4\d h/);
     expect(await job("report").getByText("succeeded", { exact: true }).count()).toBe(0);
     expect(await job("import").textContent()).toMatch(/abandoned.*a run was interrupted/);
     await visit.checkView(`night-jobs-${width}`);

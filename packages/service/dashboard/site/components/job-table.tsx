@@ -81,7 +81,7 @@ export function LatestRun({ job }: { job: JobStatusFields }) {
 }
 
 export function Problem({ job }: { job: JobStatusFields }) {
-  const problemText = describeProblem(job, formatElapsed);
+  const problemText = describeProblem(job);
   if (problemText === undefined) return null;
   return (
     <p class="run-error">

@@ -81,7 +81,7 @@ export function ProblemsPanel({ session, rows }: ProblemsPanelProps) {
           kind: "jobs",
           tone: "bad",
           value: stateOfJob(job) ?? "",
-          description: describeProblem(job, formatElapsed) ?? "",
+          description: describeProblem(job) ?? "",
         }))}
       />
     </section>
