@@ -75,6 +75,23 @@ describe("restStore", () => {
     expect(sent).toHaveLength(1);
   });
 
+  it.each([
+    [201, "ERR failed"],
+    [202, "ERR failed"],
+    [302, "ERR failed"],
+    [400, "Bad Request"],
+    [404, "Not Found"],
+  ])("reports HTTP %i with the JSON error %j as refused", async (status, error) => {
+    const { run } = storeOver([() => Response.json({ error }, { status })]);
+    const message = expect.stringContaining("check that the URL is a Redis REST endpoint");
+    expect(await run()).toMatchObject({ error: { code: "refused", message } });
+  });
+
+  it("retries after a REST server's own error, because the script may have been interrupted", async () => {
+    const reset = () => Response.json({ error: "read: connection reset by peer" }, { status: 400 });
+    expect(await storeOver([reset, () => ok(1)]).run()).toEqual({ value: 1 });
+  });
+
   describe.each([200, 400, 403, 429])("with HTTP %i", (status) => {
     it.each([
       "ERR This database has reached current Fixed plan limits.",
