@@ -28,13 +28,6 @@ export const JOB_MUTATIONS: MutationsByFile = {
       primitive: "cron",
       seed: 4,
     },
-    "unanswered-start-has-reported": {
-      description: "onMissed begins at a start that had no reply and could not be withdrawn.",
-      find: 'state === "abandoned" && !error',
-      replace: 'state === "abandoned" && Boolean(error)',
-      primitive: "cron",
-      seed: 1,
-    },
     "missed-reported-again": {
       description: "onMissed begins at the oldest run of the history.",
       find: "Math.max(...reportedTimes)",
@@ -44,6 +37,13 @@ export const JOB_MUTATIONS: MutationsByFile = {
     },
   },
   "cron/status/lateness-rules.ts": {
+    "unanswered-start-has-reported": {
+      description: "onMissed begins at a start that had no reply and could not be withdrawn.",
+      find: 'state === "abandoned" && !error',
+      replace: 'state === "abandoned" && Boolean(error)',
+      primitive: "cron",
+      seed: 1,
+    },
     "catch-up-is-a-delay": {
       description: "A time that is caught up by hand counts as a delay of the scheduler.",
       find: "delayMs < intervalMs ?",
