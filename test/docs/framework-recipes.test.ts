@@ -50,12 +50,12 @@ onEveryEngine("framework samples", (f) => {
     const work = vi.fn(async (): Promise<unknown> => undefined);
     const { modules, globals } = mockEnvironment(() => {}, new Shutdown());
     const fetch = () => work().then(() => new Response("1"));
-    const console = { log() {}, error() {} };
+    const console = { log() {}, error: vi.fn() };
     const app = await samples[name]({
       modules: { ...modules, ...mocks },
       globals: { ...globals, work, fetch, console },
     });
-    return { app, work, key: crypto.randomUUID() };
+    return { app, work, console, key: crypto.randomUUID() };
   }
 
   it.each(["guideRoute", "exampleRoute"] as const)(
@@ -126,18 +126,20 @@ onEveryEngine("framework samples", (f) => {
       ["ownGuide", "/orders/7"],
       ["ownExample", "/buy?order=7"],
     ] as const)("the action %s asks for a retry instead of confirming it", async (name, confirmation) => {
-      const { app, work, key } = await start(name, { "next/navigation": { redirect } });
+      const { app, work, console, key } = await start(name, { "next/navigation": { redirect } });
       const click = async () => app.buy(await formRequest(key, "pen").formData());
       work.mockResolvedValueOnce(failure()).mockResolvedValueOnce(7);
       await expect(click()).rejects.toMatchObject({ location: `/buy?key=${key}&item=pen` });
+      expect(console.error).toHaveBeenCalledOnce();
       await expect(click()).rejects.toMatchObject({ location: confirmation });
     });
 
     it("the SvelteKit action returns 503 instead of confirming it", async () => {
-      const { app, work, key } = await start("ownSvelteKit");
+      const { app, work, console, key } = await start("ownSvelteKit");
       const submit = () => submitToFormAction(app, formRequest(key, "book"));
       work.mockResolvedValueOnce(failure()).mockResolvedValueOnce(7);
       expect(await submit()).toMatchObject({ status: 503, data: { key } });
+      expect(console.error).toHaveBeenCalledOnce();
       expect(await submit()).toEqual({ status: 303, location: "/orders/7" });
     });
   });

@@ -16,7 +16,7 @@ export interface Message {
   thread: string;
 }
 
-/** Sends the reply and returns the parsed response body, because Slack's errors have status 200. */
+/** Sends the reply and returns the parsed response body, because Slack's errors have status 200. Throws if it fails. */
 type Reply = (message: Message) => Promise<unknown>;
 
 // A message is dropped if earlier replies in its thread take longer than this. Leave time for the work within your
