@@ -18,6 +18,8 @@ export interface WorkerdOptions {
   readonly inspectorPort?: number;
   /** Whether `/cdn-cgi/local/scheduled?cron=…&time=…` triggers the Worker's schedule. Default false. */
   readonly schedulable?: boolean;
+  /** Whether to discard what the Worker logs. Default false. */
+  readonly discardsLogs?: boolean;
   /** The binding name of a queue that the Worker also consumes. */
   readonly queue?: string;
   /** A Workflow that the Worker exports. */
@@ -51,6 +53,7 @@ export async function startWorkerd(options: WorkerdOptions): Promise<RunningWork
     port: 0,
     cf: false,
     ...(inspectorPort !== undefined && { inspectorPort }),
+    ...(options.discardsLogs && { handleStructuredLogs() {} }),
     unsafeTriggerHandlers: schedulable,
     workers: [options, ...Object.values(services)].map(toMiniflareWorker),
   });

@@ -55,6 +55,8 @@ export async function startEdgeWorker(
   const imports = extraModules.map(([path]) => `import "./${path}";\n`).join("");
   const workerd = await startWorkerd({
     name: "bench",
+    // The lock service logs every request.
+    discardsLogs: true,
     modules: new Map([["worker.js", imports + code], ...extraModules]),
     compatibility: { compatibilityDate: "2026-11-02", compatibilityFlags: [] },
     env: { ...env, url, token, UPSTASH_REDIS_REST_URL: url, UPSTASH_REDIS_REST_TOKEN: token },
