@@ -79,17 +79,20 @@ describe("restStore", () => {
     [201, "ERR failed"],
     [202, "ERR failed"],
     [302, "ERR failed"],
-    [400, "Bad Request"],
     [404, "Not Found"],
+    [404, "API route not found"],
   ])("reports HTTP %i with the JSON error %j as refused", async (status, error) => {
     const { run } = storeOver([() => Response.json({ error }, { status })]);
     const message = expect.stringContaining("check that the URL is a Redis REST endpoint");
     expect(await run()).toMatchObject({ error: { code: "refused", message } });
   });
 
-  it("retries after a REST server's own error, because the script may have been interrupted", async () => {
-    const reset = () => Response.json({ error: "read: connection reset by peer" }, { status: 400 });
-    expect(await storeOver([reset, () => ok(1)]).run()).toEqual({ value: 1 });
+  it.each([
+    [400, "read: connection reset by peer"],
+    [409, "LOADING Redis is loading the dataset in memory"],
+  ])("reports HTTP %i with the JSON error %j as unavailable", async (status, error) => {
+    const { run } = storeOver([() => Response.json({ error }, { status })]);
+    expect(await run()).toMatchObject({ error: { code: "unavailable" } });
   });
 
   describe.each([200, 400, 403, 429])("with HTTP %i", (status) => {
