@@ -55,7 +55,7 @@ export interface Inspection {
   /** Up to 100 waiters. `waiting` has the total count. */
   readonly waiters: readonly Waiter[];
   readonly waiting: number;
-  /** The most recently issued fencing token, or 0 if unknown. */
+  /** The most recently issued fencing token, or 0 if unknown. On a quorum, it can be older while a node is down. */
   readonly lastFence: number;
   /** The nodes of a `quorumStore`, in order. */
   readonly nodes?: readonly InspectedNode[];
